@@ -4,7 +4,7 @@ internal import Linux
 
 /// An error that ends a command, in kubectl's wording.
 package struct CommandError: Error, Sendable, CustomStringConvertible {
-    /// Without the line's end.
+    /// The message, without a trailing newline.
     package var message: String
     package var exitCode: Int32
     /// The prefix printed before the message.
@@ -16,7 +16,7 @@ package struct CommandError: Error, Sendable, CustomStringConvertible {
         self.prefix = prefix
     }
 
-    /// A command line that a command cannot make sense of.
+    /// Returns the error for an invalid command line.
     static func usage(_ message: String, of command: String) -> CommandError {
         CommandError("\(message)\nSee 'mctl \(command) -h' for help and examples")
     }
@@ -47,7 +47,7 @@ extension CommandError {
         "Error from server (\(error.status.reason)): \(error.status.message)"
     }
 
-    /// The words for any error that ends a command.
+    /// Returns the text to print for any error that ends a command.
     static func describe(_ error: any Error) -> String {
         switch error {
         case let failures as CommandFailures: failures.description
@@ -62,7 +62,7 @@ extension CommandError {
     }
 }
 
-/// Everything that went wrong in a command that went on nevertheless.
+/// The errors collected by a command that continued after failures.
 struct CommandFailures: Error, CustomStringConvertible {
     private let errors: [any Error]
 
@@ -70,7 +70,7 @@ struct CommandFailures: Error, CustomStringConvertible {
         self.errors = errors
     }
 
-    /// A line for each; one alone is told like any other.
+    /// One line for each error; a single error is formatted as if it had been thrown alone.
     var description: String {
         if self.errors.count == 1, let error = self.errors.first { return CommandError.describe(error) }
         return self.texts.joined(separator: "\n")
@@ -81,7 +81,7 @@ struct CommandFailures: Error, CustomStringConvertible {
             switch error {
             case let error as CommandError: error.message
             case let error as StatusError: CommandError.describe(refusal: error)
-            // As Go writes errors that are one among others.
+            // Nested errors are formatted as Go formats an aggregate's members.
             case let inner as CommandFailures:
                 inner.errors.count == 1 ? inner.texts.joined() : "[\(inner.texts.joined(separator: ", "))]"
             default: CommandError.describe(error)
@@ -91,7 +91,7 @@ struct CommandFailures: Error, CustomStringConvertible {
 }
 
 extension StatusError {
-    /// The refusal with what was being done before the server's words.
+    /// Returns the error with the action that failed prefixed to the server's message.
     func when(_ doing: String) -> StatusError {
         var error = self
         error.status.message = "\(doing): \(self.status.message)"
@@ -99,7 +99,7 @@ extension StatusError {
     }
 }
 
-/// The connection of a remote command is gone, and nobody said how the command ended.
+/// The error when a remote command's connection ends without an exit status.
 struct BrokenStream: Error {
     let message =
         "error reading from error stream: next reader: websocket: close 1006 (abnormal closure): unexpected EOF"

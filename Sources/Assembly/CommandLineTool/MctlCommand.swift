@@ -24,14 +24,14 @@ package struct MctlCommand: AsyncParsableCommand {
     }
 }
 
-/// Flags with a value, as kubectl takes them too: `--share-processes=false`.
+/// Supports kubectl's syntax for Boolean flags with a value: `--share-processes=false`.
 package enum BooleanFlags {
-    /// Those that can be denied.
+    /// The flags that have a `--no-` form.
     private static let deniable: Set<String> = [
         "attach", "keep-annotations", "keep-init-containers", "keep-labels", "keep-liveness", "keep-readiness",
         "keep-startup", "share-processes", "wait", "watch",
     ]
-    /// Those that are off unless they are given.
+    /// The flags that are off unless they are given.
     private static let plain: Set<String> = [
         "all", "all-namespaces", "append-server-path", "arguments-only", "containers", "disable-filter", "follow",
         "force", "force-conflicts", "ignore-not-found", "no-headers", "no-preserve", "now", "overwrite", "previous",
@@ -40,7 +40,7 @@ package enum BooleanFlags {
         "client", "delete-emptydir-data", "ignore-daemonsets",
     ]
 
-    /// The arguments with such flags as ones without a value; what follows `--` stays as it is.
+    /// Rewrites `--flag=true` and `--flag=false` to their forms without a value. Arguments after `--` are unchanged.
     package static func normalized(_ arguments: [String]) -> [String] {
         let end = arguments.firstIndex(of: "--") ?? arguments.endIndex
         return arguments[..<end].flatMap { argument -> [String] in
@@ -57,12 +57,12 @@ package enum BooleanFlags {
     }
 }
 
-/// Values that follow their option's letter at once, as kubectl takes them too: `-oyaml`, `-lapp=web`.
+/// Supports kubectl's syntax for values joined to their option's letter: `-oyaml`, `-lapp=web`.
 package enum JoinedValues {
-    /// Those that have a value in every command that knows them.
+    /// The short options that take a value in every command that has them.
     private static let letters: Set<Character> = ["c", "l", "n", "o"]
 
-    /// The arguments with such values as ones of their own; what follows `--` stays as it is.
+    /// Splits joined values into separate arguments. Arguments after `--` are unchanged.
     package static func parted(_ arguments: [String]) -> [String] {
         let end = arguments.firstIndex(of: "--") ?? arguments.endIndex
         return arguments[..<end].flatMap { argument -> [String] in
@@ -75,11 +75,11 @@ package enum JoinedValues {
     }
 }
 
-/// The options of every command, which may stand before its name as well: `mctl -n shop get pods`.
+/// Supports global options before the command's name: `mctl -n shop get pods`.
 package enum LeadingOptions {
     private static let names = ["-n", "--namespace", "--context", "--kubeconfig"]
 
-    /// The arguments with such options behind the command's whole name, where they are read.
+    /// Moves leading global options behind the command's full name, where the parser expects them.
     package static func moved(_ arguments: [String]) -> [String] {
         var (command, options): ([String], [String]) = ([], [])
         var subcommands = MctlCommand.configuration.subcommands

@@ -57,7 +57,7 @@ extension Session {
 
     static let defaultKubeconfigPath = "/etc/martlet/admin.kubeconfig"
 
-    /// The files to read as one.
+    /// Returns the kubeconfig files to merge.
     private static func kubeconfigPaths(_ options: GlobalOptions) throws -> [String] {
         if let path = options.kubeconfig { return [path] }
         let environment = ProcessInfo.processInfo.environment
@@ -73,7 +73,7 @@ extension Session {
 }
 
 extension Session {
-    /// Sends an object or a patch in JSON and answers what the server makes of it.
+    /// Sends an object or a patch as JSON, and returns the server's response.
     func send(_ value: JSONValue, _ request: APIRequest) async throws -> JSONValue {
         var request = request
         request.body = ByteBuffer(bytes: value.encoded)
@@ -89,7 +89,7 @@ extension Session {
         }
     }
 
-    /// Reads an object of the session's namespace. Where that does not exist, that is what the error says.
+    /// Gets an object in the session's namespace. If the namespace itself does not exist, the error says so.
     func get(_ resource: ServedResource, _ name: String) async throws -> Message {
         let namespace = resource.isNamespaced ? self.namespace : nil
         do {
@@ -101,7 +101,7 @@ extension Session {
                 } catch let lack as StatusError where lack.isNotFound {
                     throw lack
                 } catch {
-                    // Whether there is a namespace is not known: the object is what was asked for.
+                    // The namespace could not be checked, so the object's own error is reported.
                 }
             }
             throw error

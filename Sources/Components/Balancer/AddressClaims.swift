@@ -16,7 +16,7 @@ struct AddressClaims: Equatable, Sendable {
     /// IEEE 802's first EtherType for local use. No router forwards it, and no port or firewall rule is needed.
     static let etherType: UInt16 = 0x88B5
     private static let magic = Array("MLB1".utf8)
-    /// With the longest name that is less than the smallest MTU of IPv6.
+    /// The number of claims per frame. Even with the longest name, a frame stays below the minimum MTU of IPv6.
     private static let claimsPerFrame = 50
 
     let node: String
@@ -24,7 +24,7 @@ struct AddressClaims: Equatable, Sendable {
 
     init(node: String) { self.node = node }
 
-    /// Nil for anything that is not such a frame.
+    /// Parses a frame; returns nil if it is not a valid heartbeat.
     init?(frame: [UInt8]) {
         var rest = frame.dropFirst(Self.magic.count)
         guard frame.starts(with: Self.magic), let name = Self.field(from: &rest) else { return nil }
@@ -41,7 +41,7 @@ struct AddressClaims: Equatable, Sendable {
         return Array(rest.prefix(length))
     }
 
-    /// None without a claim.
+    /// The frames that carry the claims; empty if there are no claims.
     var frames: [[UInt8]] {
         let name = Array(self.node.utf8.prefix(255))
         let entries = self.claims.map { [$0.value.rawValue, UInt8($0.key.bytes.count)] + $0.key.bytes }

@@ -11,7 +11,7 @@ struct AddressElection {
     static let silence = Duration.milliseconds(750)
     /// The time in which others can object to a candidate: one pass, even if it comes early.
     private static let objectionTime = Duration.milliseconds(150)
-    /// The time for which a new holder keeps announcing: the former one's kernel answers until the address lapses.
+    /// The time for which a new holder keeps announcing, as the old holder's kernel answers until its address expires.
     private static let announcingTime = Duration.seconds(4)
 
     private enum Role {
@@ -42,7 +42,7 @@ struct AddressElection {
         let wasAway = self.passedAt.map { now - $0 > Self.silence } ?? false
         self.passedAt = now
         let before = self.roles
-        // An address that is new here may have a holder, who gets the time to say so.
+        // A newly eligible address may already have a holder, which gets time to announce itself.
         self.roles = eligible.reduce(into: [:]) { $0[$1] = before[$1] ?? .standby(heardAt: now) }
         for heartbeat in heard where heartbeat.node != self.node {
             for (address, kind) in heartbeat.claims {
@@ -51,7 +51,7 @@ struct AddressElection {
                 self.roles[address] = Self.role(role, hearing: kind, fromBetter: isBetter, now: now)
             }
         }
-        // Saying so spares the others the silence, and has a rival announce the address again.
+        // Announcing a resignation saves the others the wait, and makes a rival holder announce the address again.
         for case (let address, .holder) in before { outcome.heartbeat.claims[address] = .resigned }
         for (address, role) in self.roles {
             let role = Self.role(role, at: now)

@@ -5,11 +5,11 @@ internal import Linux
 internal import Logging
 internal import Wire
 
-/// Takes part in the election of the pool's addresses, and holds and announces those that this node wins.
+/// Takes part in the election for the pool's addresses, and holds and announces those that this node wins.
 ///
-/// It decides on the informers' caches, which keep what they know while the API server is away.
+/// It decides from the informers' caches, which keep their content while the API server is unavailable.
 struct AddressSpeaker {
-    /// The time after which the kernel takes an address from a process that was killed or stopped.
+    /// The address lifetime, after which the kernel removes the addresses of a process that was killed or stopped.
     private static let lifetimeSeconds: UInt32 = 2
     private static let renewalInterval = Duration.milliseconds(350)
     /// The time for which an address that the kernel refused is left to the other nodes.
@@ -57,7 +57,7 @@ struct AddressSpeaker {
         }
     }
 
-    /// One life of the link.
+    /// Takes part in the election until the link fails, no Service is left or the task is cancelled.
     private mutating func takePart() async throws(SyscallError) {
         let clock = self.context.agent.clock
         let socket = try LinkSocket(on: self.link(), receiving: AddressClaims.etherType)
@@ -95,7 +95,7 @@ struct AddressSpeaker {
 
     private mutating func carryOut(_ outcome: AddressElection.Outcome, by socket: LinkSocket) {
         for (address, former) in self.held where outcome.held[address] == nil {
-            // If this fails, the address goes at the end of its lifetime.
+            // If this fails, the address expires at the end of its lifetime.
             try? former.floating.release()
             self.held[address] = nil
             self.context.agent.logger.info("released a load balancer's address", metadata: [LogKey.name: "\(address)"])
@@ -104,7 +104,7 @@ struct AddressSpeaker {
         for frame in outcome.heartbeat.frames {
             try? socket.send(frame, etherType: AddressClaims.etherType, to: LinkSocket.broadcast)
         }
-        // Looked up anew, since announcements name its hardware address.
+        // The link is looked up again, because announcements carry its hardware address.
         let link = outcome.held.count > self.held.count ? try? self.link() : nil
         let now = self.context.agent.clock.steady()
         for (address, isAnnounced) in outcome.held {

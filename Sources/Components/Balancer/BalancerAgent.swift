@@ -5,7 +5,7 @@ package import Logging
 internal import Synchronization
 internal import Wire
 
-/// A node's part in Martlet's own load balancers. Until a Service has one, it is one watch and nothing else.
+/// The node agent for Martlet's own load balancers. Until a Service has one, it runs nothing but a single watch.
 package struct BalancerAgent: Sendable {
     let nodeName: String
     let nodeAddress: String

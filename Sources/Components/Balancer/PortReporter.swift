@@ -6,8 +6,8 @@ internal import Linux
 internal import Logging
 internal import Wire
 
-/// Tells in the Node's annotation which ports of load balancers this machine uses itself. The controller gives a
-/// Service the node's address only after this answer, since the Service's rules would take a listener's traffic.
+/// Reports in the Node's annotation which load balancer ports this machine uses itself. The controller gives a Service
+/// the node's address only after this report, because the Service's rules would take a local listener's traffic.
 struct PortReporter {
     private static let interval = Duration.seconds(5)
     private static let tables = ["tcp", "tcp6", "udp", "udp6"]
@@ -34,7 +34,7 @@ struct PortReporter {
     }
 
     private func report(_ ports: [String: Bool]) async throws {
-        // An empty answer is the last, and must not rely on a cache that lacks the one before.
+        // An empty report is the last one, and is always written because the cache may lack the previous report.
         guard var node = self.context.node, node.balancerPorts != ports || ports.isEmpty else { return }
         node.balancerPorts = ports
         let key = CoreV1.Node.balancerPortsAnnotation

@@ -2,7 +2,7 @@ internal import Core
 
 /// Decides which ports a machine uses itself. Ports are named as in the Node's annotation: `80/TCP`.
 struct PortUsage {
-    /// The time for which a port stays used after its listener has gone: that of a server's restart.
+    /// The time for which a port still counts as used after its listener has gone, so that a server can restart.
     static let holdTime = Duration.seconds(30)
 
     private var usedAt: [String: Instant] = [:]
@@ -14,7 +14,7 @@ struct PortUsage {
         return wanted.reduce(into: [:]) { $0[$1] = self.usedAt[$1] == nil }
     }
 
-    /// The ports that other machines can reach, of a table such as `/proc/net/tcp6` (proc(5)).
+    /// Returns the listening ports that other machines can reach, from a table such as `/proc/net/tcp6` (proc(5)).
     static func listeners(in table: String, isTCP: Bool) -> [String] {
         table.utf8.split(separator: UInt8(ascii: "\n")).dropFirst().compactMap { line in
             let fields = line.split(separator: UInt8(ascii: " "), maxSplits: 4).map { Substring($0) }

@@ -13,7 +13,7 @@ struct BalancerHost: Sendable {
 
     /// A running proxy.
     private struct Listener {
-        /// Ends with the proxy.
+        /// The proxy's statuses. The stream finishes when the proxy ends.
         let statuses: AsyncStream<String?>
         let stop: AsyncStream<Void>.Continuation
     }
@@ -24,7 +24,7 @@ struct BalancerHost: Sendable {
     }
 
     private static let passInterval = Duration.seconds(5)
-    /// The time after which the kernel takes the addresses from a provider that was killed.
+    /// The address lifetime, after which the kernel removes the addresses of a provider that was killed.
     private static let lifetimeSeconds: UInt32 = 30
 
     private let table: BalancerTable
@@ -39,13 +39,13 @@ struct BalancerHost: Sendable {
         self.logger = logger
     }
 
-    /// Returns once a load balancer is as the table has it now, or throws why it is not.
+    /// Returns once a load balancer matches the current table, or throws the reason why it does not.
     func apply(_ name: String) async throws {
         guard let problems = await self.pass() else { throw CancellationError() }
         if let problem = problems[name] { throw GRPCStatus(.unavailable, problem) }
     }
 
-    /// Nil when cancelled.
+    /// Requests a pass and returns its problems; nil if cancelled.
     private func pass() async -> Problems? {
         let (result, answer) = AsyncStream.makeStream(of: Problems.self)
         guard case .enqueued = self.passes.continuation.yield(answer) else { return nil }
@@ -109,7 +109,7 @@ struct BalancerHost: Sendable {
     private static func holdAddresses(of plans: [String: BalancerPlan], in held: inout Held) -> Problems {
         let interfaces = Dictionary(plans.values.map { ($0.address, $0.interface) }) { first, _ in first }
         for (address, former) in held.addresses where interfaces[address] != former.interface {
-            // If this fails, the address goes at the end of its lifetime.
+            // If this fails, the address expires at the end of its lifetime.
             try? former.floating.release()
             held.addresses[address] = nil
         }
@@ -123,7 +123,7 @@ struct BalancerHost: Sendable {
             let floating = FloatingAddress(address, on: link)
             do {
                 try floating.hold(seconds: Self.lifetimeSeconds)
-                // Neighbours that do not hear this ask by ARP.
+                // Neighbours that miss the announcement ask by ARP.
                 if held.addresses[plan.address] == nil { try? floating.announce() }
                 held.addresses[plan.address] = (plan.interface, floating)
             } catch {

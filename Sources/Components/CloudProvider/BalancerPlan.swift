@@ -14,7 +14,7 @@ struct BalancerPlan: Codable, Hashable, Sendable {
     let sourceRanges: [String]
     /// True if each client stays with one node.
     let isSticky: Bool
-    /// The port at which nodes tell if they have endpoints; nil if all pass traffic on.
+    /// The port at which nodes report whether they have endpoints; nil if all nodes forward traffic.
     let healthPort: Int?
 
     /// Throws for what a TCP proxy cannot do.
@@ -61,17 +61,17 @@ struct BalancerPlan: Codable, Hashable, Sendable {
 }
 
 extension Inventory.Pool {
-    /// The address for a load balancer: the one that it asks for, else the one that it has, else the first free one.
+    /// Returns a load balancer's address: the one that it asks for, else the one that it has, else the first free one.
     /// - Parameters:
     ///   - plans: all load balancers so far, by name.
-    ///   - local: this machine's addresses, of which those of no load balancer are in other use.
+    ///   - local: this machine's addresses. Those that belong to no load balancer are in use for something else.
     func address(
         for balancer: CloudV1.LoadBalancer,
         among plans: [String: BalancerPlan],
         local: Set<String>
     ) throws(GRPCStatus) -> IPAddress {
         let taken = Set(plans.filter { $0.key != balancer.name }.values.map(\.address))
-        // The status counts where the saved state was lost.
+        // The status supplies the address if the saved state was lost.
         let own = [plans[balancer.name]?.address].compactMap(\.self) + balancer.ingress.map(\.ip)
         let free = self.addresses.filter { address in
             let text = address.description

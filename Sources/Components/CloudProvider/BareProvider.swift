@@ -57,7 +57,7 @@ package struct BareProvider: Sendable {
         self.registerInstances(on: router)
         self.registerLoadBalancers(on: router, table: table, host: host)
         if self.configuration.makesRoutes { self.registerRoutes(on: router) }
-        // Under the lock, a socket that is there has no listener.
+        // This process holds the lock, so an existing socket is stale.
         try Files.remove(socket)
         let server = try HTTPServer(addresses: [.unix(path: socket)], logger: self.logger, handler: router)
         try await server.bind()

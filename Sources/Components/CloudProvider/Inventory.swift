@@ -5,7 +5,7 @@ internal import RPC
 internal import Wire
 
 /// The machines and the addresses for load balancers, as an administrator lists them. Anything unknown in the file is
-/// an error, so that a slip of the pen is not taken for a default.
+/// an error, so that a typo is not taken for a default.
 struct Inventory: Sendable {
     /// One machine, which is the node of its name.
     struct Machine: Sendable {
@@ -52,7 +52,7 @@ struct Inventory: Sendable {
         }
     }
 
-    /// The machine of a node. One that is not listed is unknown and not gone: the file may have been cut short.
+    /// Returns a node's machine. An unlisted machine is reported as unknown, not gone: the file may be truncated.
     func machine(of node: CloudV1.Node) throws -> Machine {
         guard node.providerId.isEmpty || node.providerId.hasPrefix(Self.scheme) else {
             throw GRPCStatus(.invalidArgument, "providerID \"\(node.providerId)\" does not start with \(Self.scheme)")

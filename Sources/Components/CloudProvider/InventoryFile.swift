@@ -11,7 +11,8 @@ final class InventoryFile: Sendable {
 
     init(path: String) { self.path = path }
 
-    /// Throws while the file is missing or broken: no former content stands in, so that the fault shows in events.
+    /// Reads the inventory. Throws while the file is missing or broken; old content is not used, so that the problem
+    /// shows in events.
     func read() throws(GRPCStatus) -> Inventory {
         do {
             let bytes = try Files.read(self.path, upTo: Self.bytesMax)

@@ -5,24 +5,24 @@ package import KubernetesAPI
 package import KubernetesClient
 package import Logging
 
-/// All controllers in one process, on one set of informers: what kube-controller-manager is.
+/// The equivalent of kube-controller-manager: all controllers in one process, on one set of informers.
 package struct ControllerManager: Sendable {
     /// The controller manager's configuration.
     package struct Configuration: Sendable {
-        /// Reaches the API server.
+        /// The client of the API server.
         package var client: KubernetesClient
-        /// Connections that show nothing of themselves, over which each controller goes as a service account of its own
-        /// (`--use-service-account-credentials`); nil: all go by `client`.
+        /// Connections without credentials, over which each controller authenticates as its own service account
+        /// (`--use-service-account-credentials`). If nil, all controllers use `client`.
         package var accountConnections: HTTPAPITransport?
-        /// The certificate authority that pods are to verify the API server by, as PEM text.
+        /// The CA bundle that pods verify the API server with (PEM).
         package var rootCAPEM: String
-        /// The networks of all pods' addresses, one per IP family; none where nodes get theirs from somebody else.
+        /// The pod CIDRs of the cluster, one per IP family; empty if something else assigns the nodes' ranges.
         package var clusterCIDRs = [CIDR("10.244.0.0/16")].compactMap(\.self)
         /// The node heartbeat grace periods and eviction rates.
         package var nodeLifecycle = NodeLifecycleOptions()
-        /// Pods that have ended and may stay; 0: all.
+        /// The maximum number of terminated pods to keep; 0 keeps all.
         package var terminatedPodThreshold = 12_500
-        /// The authority that signs certificates on request; nil: none is signed.
+        /// The CA that signs CSRs; nil turns signing off.
         package var signingAuthority: CertificateAuthority?
         /// The feature gates; they must serve no resource that the API server's do not.
         package var features = FeatureGates()
@@ -32,7 +32,7 @@ package struct ControllerManager: Sendable {
         package var leaderElectionIdentity: String?
         /// The wall clock.
         package var clock: any WallClock
-        /// Decides what is left to chance.
+        /// The seed of the random number generator.
         package var seed: UInt64
         /// The logger for failures.
         package var logger: Logger
@@ -142,7 +142,7 @@ package struct ControllerManager: Sendable {
         return controllers + self.configuration.additionalControllers
     }
 
-    /// By which a controller writes. All read through the informers, as the controller manager.
+    /// Returns the client that a controller writes with. All controllers read through the manager's informers.
     private func client(of controller: String) -> KubernetesClient {
         guard let connections = self.configuration.accountConnections,
             let account = ControllerAccount.key(of: controller)
@@ -157,7 +157,7 @@ package struct ControllerManager: Sendable {
         )
     }
 
-    /// Registers a controller with the informers; what is returned runs it.
+    /// Registers a controller with the informers, and returns its name and the function that runs it.
     private func prepare(
         _ controller: some Controller,
         _ informers: SharedInformers
@@ -184,7 +184,7 @@ package struct ControllerManager: Sendable {
             await withTaskGroup(of: Void.self) { group in
                 group.addTask { await runner.run() }
                 group.addTask { await recorder.run() }
-                // Neither ends by itself; if one does, it is the controller's end.
+                // Neither task ends by itself; if one does, the controller stops.
                 await group.next()
                 group.cancelAll()
             }
@@ -195,7 +195,7 @@ package struct ControllerManager: Sendable {
 
 /// The service accounts of controllers. Each has the role `system:controller:NAME` and no other right.
 enum ControllerAccount {
-    /// The accounts that are not called as their controllers are; nil: the controller manager's own identity.
+    /// The accounts whose names differ from their controllers'; nil stands for the controller manager's own identity.
     private static let names: [String: String?] = [
         BalancerAddressController.name: "service-controller",
         CertificateApprovalController.name: "certificate-controller",
@@ -226,11 +226,11 @@ enum ControllerAccount {
         SnapshotContentController.name: LocalVolumeControllers.account,
         SnapshotSourceController.name: LocalVolumeControllers.account,
         VolumeSnapshotController.name: LocalVolumeControllers.account,
-        // Writes the secrets of all accounts, which no account may.
+        // It writes the Secrets of all service accounts, which no controller's account may do.
         AccountTokenController.name: nil,
     ]
 
-    /// The account of a controller; nil where it goes as the controller manager itself.
+    /// Returns a controller's service account; nil if it acts as the controller manager itself.
     static func key(of controller: String) -> ObjectKey? {
         let name: String? = self.names[controller] ?? controller
         return name.map { ObjectKey(namespace: "kube-system", name: $0) }

@@ -1,7 +1,7 @@
 internal import Core
 internal import DNSMessages
 
-/// A question as upstream servers are asked it: all that their answer depends on.
+/// A question for upstream servers, with everything that their answer depends on.
 struct UpstreamQuestion: Hashable, Sendable {
     var name: WireName
     var type: DNSType
@@ -22,10 +22,10 @@ struct UpstreamQuestion: Hashable, Sendable {
     }
 }
 
-/// Upstream servers' answers, bounded in number and in bytes.
+/// A cache of upstream servers' answers, bounded in number and in bytes.
 ///
-/// It has two generations, of which the older is forgotten whole when the newer is full, and an answer that is used
-/// moves to the newer: no timer and no list is needed, and names that are asked for often outlive a flood of others.
+/// It has two generations. The older is dropped entirely when the newer is full, and an answer that is used moves to
+/// the newer. So no timer and no LRU list is needed, and popular names outlive a flood of others.
 struct AnswerCache: Sendable {
     private struct Entry {
         let answer: PreparedAnswer

@@ -11,7 +11,7 @@ final class ClientQuota: Sendable {
         self.countMax = countMax
     }
 
-    /// Takes a place, which must be released; false if there is none for this client.
+    /// Takes a slot, which must be released later; returns false if there is none for this client.
     func admit(_ client: UInt128) -> Bool {
         self.state.withLock { state in
             let own = state.byClient[client] ?? 0

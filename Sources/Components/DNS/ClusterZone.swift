@@ -1,19 +1,19 @@
 internal import Core
 internal import DNSMessages
 
-/// The cluster's names, as Services and EndpointSlices say them. No record is stored: a name is taken apart when it is
-/// asked for (`ZoneAnswers`), and a change costs no more than its object.
+/// The cluster's names, derived from Services and EndpointSlices. No records are stored: a name is parsed when it is
+/// queried (`ZoneAnswers`), and the cost of a change depends only on the size of its object.
 struct ClusterZone: Sendable {
     /// The cluster's domain: `cluster.local`.
     let domain: WireName
     private(set) var services: [ZoneEntry.Key: ZoneEntry] = [:]
-    /// The slices of each Service, which may come before it.
+    /// The slices of each Service. They may arrive before the Service does.
     private(set) var slices: [ZoneEntry.Key: [ZoneEntry]] = [:]
     /// The number of Services in each namespace.
     private(set) var namespaces: [ZoneEntry.Key: Int] = [:]
     /// The slices by their own namespace and name.
     private var namedSlices: [String: ZoneEntry] = [:]
-    /// The Service or slice with each address, and where several have it, the further ones.
+    /// The Service or slice that has each address. If several have it, the others are in `furtherOwners`.
     private var owners: [UInt128: ZoneEntry] = [:]
     private var furtherOwners: [UInt128: [ZoneEntry]] = [:]
     private var listed = (services: false, slices: false)
@@ -30,7 +30,7 @@ struct ClusterZone: Sendable {
         self.owners[address].map { [$0] + (self.furtherOwners[address] ?? []) } ?? []
     }
 
-    /// Notes a Service, or with nil its end.
+    /// Adds or updates a Service, or removes it if `new` is nil.
     mutating func setService(_ new: ZoneEntry?, for key: ZoneEntry.Key) {
         let (old, new) = (self.services[key], new?.isEmpty == true ? nil : new)
         guard old != new else { return }
@@ -45,7 +45,7 @@ struct ClusterZone: Sendable {
         for entry in self.addressed(by: new) { self.own(entry) }
     }
 
-    /// Notes an EndpointSlice, or with nil its end.
+    /// Adds or updates an EndpointSlice, or removes it if `new` is nil.
     mutating func setSlice(_ new: ZoneEntry?, named name: String) {
         let old = self.namedSlices[name]
         guard old != new else { return }
@@ -60,7 +60,7 @@ struct ClusterZone: Sendable {
         if self.services[new.key]?.isHeadless == true { self.own(new) }
     }
 
-    /// Makes these all the Services.
+    /// Replaces all Services.
     mutating func replaceServices(_ all: [ZoneEntry]) {
         if !self.services.isEmpty {
             for key in Set(self.services.keys).subtracting(all.lazy.map(\.key)) { self.setService(nil, for: key) }
@@ -69,7 +69,7 @@ struct ClusterZone: Sendable {
         self.listed.services = true
     }
 
-    /// Makes these all the EndpointSlices.
+    /// Replaces all EndpointSlices.
     mutating func replaceSlices(_ all: [(name: String, entry: ZoneEntry?)]) {
         for name in Set(self.namedSlices.keys).subtracting(all.lazy.map(\.name)) { self.setSlice(nil, named: name) }
         for (name, entry) in all { self.setSlice(entry, named: name) }

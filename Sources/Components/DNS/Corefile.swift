@@ -4,7 +4,7 @@ internal import Core
 struct Corefile: Equatable, Sendable {
     /// The `kubernetes` plugin.
     struct Kubernetes: Equatable, Sendable {
-        /// The TTL of the cluster's records, and of the denial of its names.
+        /// The TTL of the cluster's records, and of negative answers for its names.
         var timeToLiveSeconds: UInt32 = 5
         var answersForPods = true
     }
@@ -56,7 +56,7 @@ struct Corefile: Equatable, Sendable {
     ])
 
     var kubernetes = Kubernetes()
-    /// The longest zone first.
+    /// The routes, longest zone first.
     var routes: [Route] = []
     var hosts: [WireName: Host] = [:]
     /// The names that `rewrite name` replaces.

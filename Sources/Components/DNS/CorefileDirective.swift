@@ -1,12 +1,12 @@
 /// A line of a Corefile, with the lines of the block that it opens: a server block, a plugin, or a plugin's option.
 struct CorefileDirective: Equatable {
-    /// Braces that do not pair.
+    /// The error for unbalanced braces.
     struct Malformed: Error, Equatable {
         let line: Int
         let reason: String
     }
 
-    /// Server block, plugin, option.
+    /// The nesting limit: server block, plugin and option.
     private static let depthMax = 3
 
     let line: Int

@@ -1,6 +1,6 @@
 internal import Core
 
-/// Reads a Corefile. A line that is not understood is passed over and told of; all others hold.
+/// Parses a Corefile. A line that is not understood is skipped and reported; all other lines take effect.
 struct CorefileReader {
     /// Plugins and options that ask for what this server does anyway, or that only concern CoreDNS's own pod.
     private static let needless: Set<String> = ["errors", "health", "ready", "loop", "reload", "loadbalance"]
@@ -8,11 +8,11 @@ struct CorefileReader {
         "max_concurrent", "prefer_udp", "expire", "max_fails", "health_check",
     ]
 
-    /// Every query that is forwarded goes through them.
+    /// The limit on routes, because every forwarded query searches them.
     private static let routesMax = 2000
 
     private(set) var corefile = Corefile()
-    /// The lines that were passed over, each with its number and the reason.
+    /// The lines that were skipped, each with its number and the reason.
     private(set) var problems: [String] = []
 
     init(_ text: String) throws(CorefileDirective.Malformed) {
@@ -26,7 +26,7 @@ struct CorefileReader {
             hasRoot = hasRoot || zones.contains(WireName())
             if !zones.isEmpty { self.read(server.block, zones: zones) }
         }
-        // Stub domains alone are an addition to what holds without a Corefile.
+        // A Corefile that has only stub domains adds them to the default settings.
         if !hasRoot { self.corefile.routes += Corefile.standard.routes }
         self.corefile.routes.sort { $0.zone.bytes.count > $1.zone.bytes.count }
     }
@@ -68,7 +68,7 @@ struct CorefileReader {
                 route.cache = cache
                 if route.zone.depth(below: zone) != nil { self.corefile.routes.append(route) }
             }
-            // The names of a zone that no usable server is named for fail, and do not leak to other servers.
+            // If a zone has no usable server, its queries fail instead of leaking to other servers.
             if !routes.contains(where: { zone.depth(below: $0.zone) != nil }) {
                 self.corefile.routes.append(Corefile.Route(zone: zone))
             }
@@ -116,7 +116,7 @@ struct CorefileReader {
             if kind != "success", kind != "denial" {
                 self.passOver(option)
             } else if option.name == "disable" {
-                // With zones it is kubeadm's way to keep the cluster's names out, which are never cached here.
+                // kubeadm lists zones here to exclude the cluster's names, which this server never caches anyway.
                 if option.arguments.count == 1 { cache[keyPath: limits].capacity = 0 }
             } else if numbers.count == option.arguments.count, (1...2).contains(numbers.count) {
                 cache[keyPath: limits].capacity = Int(numbers[0])

@@ -7,12 +7,12 @@ internal import Synchronization
 internal import Transport
 internal import Wire
 
-/// Keeps the server's settings as the ConfigMap `kube-system/coredns` says, tells of its faults by events, and serves
-/// the metrics while it asks for them.
+/// Keeps the server's settings in sync with the ConfigMap `kube-system/coredns`, records events for its problems, and
+/// serves metrics while the Corefile asks for them.
 struct CorefileWatch: Sendable {
     /// The retry delay when the port of the metrics is in use.
     private static let retryDelay = Duration.seconds(10)
-    /// The lines that one event names.
+    /// The maximum number of problems in one event.
     private static let problemsMax = 8
 
     private let responder: QueryResponder

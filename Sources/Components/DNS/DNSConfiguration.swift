@@ -9,9 +9,9 @@ package struct DNSConfiguration: Sendable {
     package var port: Int
     /// The cluster's domain.
     package var domain: DNSName
-    /// The file that names the servers to ask for names of others (resolv.conf(5)); read anew as it changes.
+    /// The resolv.conf(5) that names the upstream servers for names outside the cluster. It is reread as it changes.
     package var resolverPath = "/etc/resolv.conf"
-    /// Addresses whose port 53 is never asked, as it would ask this server in turn.
+    /// The addresses whose port 53 is never used as an upstream, because it would forward back to this server.
     package var ignoredServers: [IPAddress] = []
     /// The addresses of clients that are answered, beside the machine's own: those of pods and nodes.
     package var clients: [CIDR]

@@ -67,7 +67,7 @@ struct DNSListener: Sendable {
         try await channel.executeThenClose { connections in
             try await withThrowingDiscardingTaskGroup { group in
                 for try await connection in connections {
-                    // A connection that breaks is its own end only.
+                    // An error on one connection ends only that connection.
                     group.addTask { try? await self.serve(connection: connection) }
                 }
             }
@@ -78,7 +78,7 @@ struct DNSListener: Sendable {
         try await connection.executeThenClose { inbound, outbound in
             // Not captured: Swift 6.3 may unbalance the stack of an async closure that is handed a `UInt128`.
             let client = connection.channel.remoteAddress.flatMap(UInt128.init(mapping:))
-            // Strangers' connections are closed at once: held open, they would use up what there is.
+            // Connections from unknown clients are closed at once, or they could use up the connection limit.
             guard let client, self.permission.includes(client) else { return }
             var (frames, exchange) = (StreamFrames(), DNSExchange(overTCP: true, client: client))
             for try await chunk in inbound {

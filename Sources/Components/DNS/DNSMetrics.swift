@@ -10,11 +10,11 @@ struct DNSMetrics: Sendable {
     private static let codeNames: [Int: String] = [
         0: "NOERROR", 1: "FORMERR", 2: "SERVFAIL", 3: "NXDOMAIN", 4: "NOTIMP", 5: "REFUSED", 16: "BADVERS",
     ]
-    /// From 250 µs to 8 s.
+    /// An empty histogram with buckets from 250 µs to 8 s.
     private static let noDurations = Histogram(bounds: (0..<16).map { 0.00025 * Double(1 << $0) })
     private static let server = MetricsWriter.labels(["server": "dns://:53", "view": ""])
 
-    /// By type (0 for all beyond 255), protocol and family.
+    /// The query counts, indexed by type (0 for all beyond 255), protocol and family.
     private var requests = [Int](repeating: 0, count: 256 * 4)
     private var responses = [Int](repeating: 0, count: Int(DNSResponseCode.badVersion.rawValue) + 1)
     private var durations = Self.noDurations
@@ -33,13 +33,13 @@ struct DNSMetrics: Sendable {
         self.responses[Int(exchange.reply.code.rawValue)] += 1
     }
 
-    /// Counts the time that so many queries took each.
+    /// Records the same duration for `times` queries.
     mutating func record(_ duration: Duration, times: Int = 1) {
         let seconds = Double(duration.nanoseconds) / 1e9
         for _ in 0..<times { self.durations.record(seconds) }
     }
 
-    /// Counts a look into the cache; nil for a miss.
+    /// Counts a cache lookup; `isDenial` is nil for a miss.
     mutating func countLookup(isDenial: Bool?) {
         switch isDenial {
         case nil: self.lookups.misses += 1
@@ -52,7 +52,7 @@ struct DNSMetrics: Sendable {
     mutating func record(_ duration: Duration, of server: UpstreamServer, code: DNSResponseCode) {
         let name = Self.name(ofCode: Int(code.rawValue))
         let labels = MetricsWriter.labels(["proxy_name": "forward", "rcode": name, "to": server.description])
-        // Servers that were named once stay, up to a limit.
+        // Servers that are no longer configured stay in the metrics, up to a limit.
         if self.upstreams[labels] == nil, self.upstreams.count == 256 { self.upstreams = [:] }
         self.upstreams[labels, default: Self.noDurations].record(Double(duration.nanoseconds) / 1e9)
     }

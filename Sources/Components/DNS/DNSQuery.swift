@@ -1,11 +1,11 @@
 internal import DNSMessages
 
-/// A client's query, read in place. One value serves query after query, so that its buffers are allocated once.
+/// A client's query, parsed in place. One value is reused for many queries, so that its buffers are allocated once.
 struct DNSQuery: Sendable {
     /// The outcome of reading.
     enum Form: Equatable {
         case wellFormed
-        /// A response, or less than a header: an answer to it could go back and forth for ever.
+        /// The message is a response, or shorter than a header. Answering it could start an endless exchange.
         case noQuery
         case refused(DNSResponseCode)
     }
@@ -45,7 +45,7 @@ struct DNSQuery: Sendable {
         return self.bytes[number: end + 2] == DNSQuestion.internet && !isTransfer ? .wellFormed : .refused(.refused)
     }
 
-    /// Returns the offset after the name. The first name of a message has nothing to point back to.
+    /// Reads the name and returns the offset after it. The first name of a message cannot be compressed.
     private mutating func readName() -> Int? {
         var end = Self.nameOffset
         while end < self.bytes.count, self.bytes[end] != 0 {
@@ -55,7 +55,7 @@ struct DNSQuery: Sendable {
         guard end < self.bytes.count, end - Self.nameOffset < DNSName.sizeBytesMax else { return nil }
         self.name.bytes.removeAll(keepingCapacity: true)
         self.name.bytes.append(contentsOf: self.bytes[Self.nameOffset..<end])
-        // No length is as great as the number of a letter.
+        // Length bytes are not affected, because no label length is as large as the code of a letter.
         for index in self.name.bytes.indices where self.name.bytes[index] &- UInt8(ascii: "A") < 26 {
             self.name.bytes[index] |= 0x20
         }

@@ -89,8 +89,8 @@ struct DNSReply: Sendable {
         self.finish(answer.code, to: query)
     }
 
-    /// Puts the one of the answers first whose turn it is, since most clients use the first address alone.
-    /// The answers must be all the records so far, and of one size.
+    /// Swaps one answer to the front, round-robin, because most clients use only the first address. The answers must be
+    /// the only records so far, and all of the same size.
     mutating func rotateAnswers(turn: Int) {
         let count = self.answerCount
         guard count > 1 else { return }
@@ -114,7 +114,7 @@ struct DNSReply: Sendable {
         guard self.bytes.count > self.limit else { return self.bytes[number: section.rawValue] += 1 }
         self.bytes.removeSubrange(start...)
         self.isFull = true
-        // The additional section is a courtesy, for which no client has to ask again over TCP (RFC 2181 §9).
+        // The additional section is optional, so cutting it does not set the TC bit (RFC 2181 §9).
         if section != .additional { self.bytes[2] |= 0x02 }
     }
 }

@@ -6,7 +6,7 @@ package import Logging
 internal import Synchronization
 internal import Wire
 
-/// The cluster's DNS server: answers for services and pods, and asks others for all other names.
+/// The cluster's DNS server: answers for Services and pods, and forwards all other names to upstream servers.
 package struct DNSServer: Sendable {
     private let configuration: DNSConfiguration
     private let client: KubernetesClient
@@ -29,7 +29,7 @@ package struct DNSServer: Sendable {
         self.logger = logger
     }
 
-    /// Serves until cancelled; from the first moment on for other names, for the cluster's once they are known.
+    /// Serves until cancelled. External names are served at once, and the cluster's names once they have been listed.
     package func run() async throws {
         let (addresses, port) = (self.configuration.addresses, self.configuration.port)
         let ignored =

@@ -3,8 +3,8 @@ internal import Linux
 internal import NIOCore
 internal import NIOPosix
 
-/// Answers queries over UDP, a batch at a time, on a thread of its own: a flood takes one processor at most and delays
-/// no other component, and the kernel drops what is beyond it. Only a query for upstream servers becomes a task.
+/// Answers UDP queries in batches on a dedicated thread. A flood therefore takes at most one CPU and delays no other
+/// component, and the kernel drops the excess. Only a query for upstream servers becomes a task.
 struct DatagramLoop: Sendable {
     private struct PendingQuery: Sendable {
         var exchange: DNSExchange

@@ -4,8 +4,8 @@ internal import NIOCore
 internal import NIOPosix
 internal import Synchronization
 
-/// Asks upstream servers. Each question goes out from a port of its own with an id of its own, so that nobody who does
-/// not see it can answer it (RFC 5452).
+/// Queries upstream servers. Each query has its own source port and ID, so that an attacker who cannot see it cannot
+/// forge its answer (RFC 5452).
 ///
 /// State: `Mutex`.
 final class Forwarder: Sendable {
@@ -21,7 +21,7 @@ final class Forwarder: Sendable {
     /// Timeout for one upstream server.
     private static let timeout = Duration.seconds(2)
     private static let connectTimeout = TimeAmount.seconds(2)
-    /// The servers that are tried for one question; its client has given up by then.
+    /// The number of servers that are tried for one question. The client has given up by then.
     private static let attemptsMax = 3
     /// The time for which a server that gave no answer is asked last.
     private static let disgrace = Duration.seconds(30)
@@ -31,7 +31,7 @@ final class Forwarder: Sendable {
     private let ignored: Set<UpstreamServer>
     private let failures = Mutex<[UpstreamServer: Instant]>([:])
 
-    /// - Parameter ignored: servers that are never asked, as they would ask this one in turn.
+    /// - Parameter ignored: servers that are never queried, because they would forward back to this one.
     init(resolver: ResolverFile, ignoring ignored: Set<UpstreamServer> = [], clock: any WallClock) {
         self.resolver = resolver
         self.ignored = ignored
@@ -79,7 +79,7 @@ final class Forwarder: Sendable {
         guard let answer = try await (overTCP ? Self.askOverTCP(query, server) : Self.askOverUDP(query, server)) else {
             return nil
         }
-        // A server that knows no EDNS says so by FORMERR (RFC 6891 §7); a truncated answer is had whole over TCP.
+        // A server without EDNS answers FORMERR (RFC 6891 §7). A truncated answer is fetched again over TCP.
         if withExtensions, answer[3] & 0xF == DNSResponseCode.formatError.rawValue {
             return try await Self.ask(question, of: server, overTCP: overTCP, withExtensions: false)
         }
@@ -87,7 +87,7 @@ final class Forwarder: Sendable {
         return try await Self.ask(question, of: server, overTCP: true, withExtensions: withExtensions)
     }
 
-    /// True for a response with the query's id and its question, which only a refusal of its form may leave out.
+    /// True for a response with the query's ID and question. Only a FORMERR response may omit the question.
     static func isAnswer(_ answer: [UInt8], to query: [UInt8]) -> Bool {
         guard answer.count >= DNSQuery.nameOffset, answer[number: 0] == query[number: 0], answer[2] & 0x80 != 0 else {
             return false
@@ -132,7 +132,7 @@ final class Forwarder: Sendable {
             try await outbound.write(AddressedEnvelope(remoteAddress: remote, data: ByteBuffer(bytes: query)))
             for try await envelope in inbound {
                 let answer = Array(envelope.data.readableBytesView)
-                // What does not answer this question is passed over: it may be forged.
+                // A datagram that does not answer this question is ignored, because it may be forged.
                 if Self.isAnswer(answer, to: query) { return answer }
             }
             return nil
@@ -160,7 +160,7 @@ final class Forwarder: Sendable {
 }
 
 extension UpstreamServer {
-    /// An address needs no lookup, and must not wait behind others' that hang.
+    /// The server's socket address, built without a name lookup, which could wait behind other lookups that hang.
     fileprivate var socketAddress: SocketAddress {
         get throws { try SocketAddress(ipAddress: self.address, port: self.port) }
     }

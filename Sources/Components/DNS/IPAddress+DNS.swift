@@ -1,7 +1,7 @@
 internal import Core
 internal import NIOCore
 
-/// An address as DNS speaks of it: as a label, and as a name of its own.
+/// The form of an address in a DNS label.
 extension IPAddress {
     /// The label of a pod, and of an endpoint without a hostname: `10-244-0-5`, `2001-db8--5`.
     var label: String {

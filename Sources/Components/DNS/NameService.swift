@@ -1,7 +1,7 @@
 internal import Core
 internal import DNSMessages
 
-/// A query and its reply. The listener of datagrams has one for all, whose buffers are used again.
+/// A query and its reply. The UDP listener reuses one value, and its buffers, for all queries.
 struct DNSExchange: Sendable {
     var query = DNSQuery()
     var reply = DNSReply()
@@ -10,13 +10,13 @@ struct DNSExchange: Sendable {
     var client: UInt128 = 0
 }
 
-/// All that the server knows, and its decision on each query. Pure: `QueryResponder` asks other servers.
+/// The server's zone, caches and settings, and its decision on each query. Pure: `QueryResponder` does the forwarding.
 struct NameService: Sendable {
     /// The outcome of a query.
     enum Outcome: Equatable, Sendable {
         /// The reply is written.
         case answered
-        /// There is none.
+        /// The message gets no reply.
         case ignored
         case pending(PendingWork)
     }
@@ -24,14 +24,15 @@ struct NameService: Sendable {
     /// The work that is left for a reply.
     enum PendingWork: Equatable, Sendable {
         case forward(UpstreamQuestion, Corefile.Route)
-        /// Answer with the records of another name: after a CNAME record of this TTL, or with nil as the name's own.
+        /// Answer with the records of another name: behind a CNAME record of this TTL or, if nil, under the query's
+        /// name.
         case follow(WireName, aliasSeconds: UInt32?)
     }
 
     var answers: ZoneAnswers
     var metrics = DNSMetrics()
     private(set) var corefile = Corefile()
-    /// For each route. Denials are kept apart, so that a flood of invented names displaces none that exist.
+    /// The caches of each route. Negative answers are separate, so that a flood of invented names evicts no real ones.
     private var caches: [(success: AnswerCache, denial: AnswerCache)] = []
 
     init(zone: ClusterZone, corefile: Corefile = .standard) {
@@ -43,7 +44,7 @@ struct NameService: Sendable {
         self.caches.reduce((0, 0)) { ($0.0 + $1.success.count, $0.1 + $1.denial.count) }
     }
 
-    /// Takes other settings, and forgets the answers that came by the former ones.
+    /// Applies new settings, and clears the caches.
     mutating func configure(_ corefile: Corefile) {
         guard corefile != self.corefile else { return }
         self.corefile = corefile
@@ -97,7 +98,7 @@ struct NameService: Sendable {
             reply.add(.cname, seconds: seconds) { $0 += name.bytes + [0] }
         case .exists, .noSuchName:
             guard reply.answerCount == 0, !reply.isFull else { break }
-            // A client that is told that there is no such record believes it for a while.
+            // Clients cache negative answers, so none is given before the zone has been listed.
             guard self.answers.zone.isKnown else {
                 reply.finish(.serverFailure, to: query)
                 return .answered

@@ -1,6 +1,6 @@
 internal import DNSMessages
 
-/// An answer that was not written for one client, in the form from which replies are copied.
+/// An answer that is independent of any one client, in a form from which replies can be copied.
 struct PreparedAnswer: Sendable {
     /// The place of a record in `bytes`.
     struct Record {
@@ -48,7 +48,7 @@ struct PreparedAnswer: Sendable {
         self.findRecords()
     }
 
-    /// The memory that it takes, roughly.
+    /// The approximate memory size of the answer.
     var sizeBytes: Int { 400 + self.bytes.count + self.records.count * MemoryLayout<Record>.stride }
 
     private mutating func findRecords() {

@@ -2,9 +2,9 @@ internal import Core
 internal import NIOCore
 internal import Synchronization
 
-/// Decides whose queries are answered: those of the machine itself, and of the blocks that it was given.
+/// Decides whose queries are answered: those from the machine itself and from the given CIDRs.
 ///
-/// A server that answers anybody is an open resolver, by which strangers flood others (RFC 5358). State: `Mutex`.
+/// A server that answers anybody is an open resolver, which attackers use to flood others (RFC 5358). State: `Mutex`.
 final class QueryPermission: Sendable {
     /// Cache TTL of the machine's own addresses, checked when an unknown address queries.
     private static let ownAddressesAge = TimeAmount.seconds(1)
@@ -30,7 +30,7 @@ final class QueryPermission: Sendable {
         self.blocks.contains { ($0.network ^ client) >> $0.hostBits == 0 } || self.isOwn(client, now: now())
     }
 
-    /// Addresses come and go, so they are read anew for one that is unknown; not for every packet of a flood.
+    /// True for one of the machine's own addresses. They change, so an unknown one causes a rate-limited reread.
     private func isOwn(_ address: UInt128, now: NIODeadline) -> Bool {
         self.own.withLock { own in
             if own.addresses.contains(address) { return true }

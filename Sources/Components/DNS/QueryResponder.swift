@@ -55,8 +55,8 @@ final class QueryResponder: Sendable {
         self.service.withLock { $0.metrics.record(duration, times: count) }
     }
 
-    /// Writes the reply to a client that is not served; false to what is no query. It is never longer than the query,
-    /// so that nobody is flooded by it.
+    /// Writes a REFUSED reply for a client that is not served; returns false if the message is not a query. The reply
+    /// is never longer than the query, so that it cannot amplify an attack.
     static func refuse(_ exchange: inout DNSExchange) -> Bool {
         guard exchange.query.read() != .noQuery else { return false }
         exchange.reply.begin(exchange.query, overTCP: false)
@@ -76,7 +76,7 @@ final class QueryResponder: Sendable {
         exchange.reply.relay(answer, to: exchange.query, ageSeconds: 0)
     }
 
-    /// Asks once for all who have the same question, which also ends a query that an upstream server sends back here.
+    /// Forwards a question once for all queries that ask it. This also breaks a loop through an upstream server.
     private func answer(to question: UpstreamQuestion, by route: Corefile.Route) async -> PreparedAnswer? {
         var isFirst = false
         let shared = await withCheckedContinuation { (continuation: CheckedContinuation<PreparedAnswer?, Never>) in
@@ -103,7 +103,7 @@ final class QueryResponder: Sendable {
         return answer
     }
 
-    /// The answer to a query whose name stands for another.
+    /// Returns the answer to a query whose name is an alias or a rewrite of `name`.
     private func follow(
         _ name: WireName,
         for query: DNSQuery,

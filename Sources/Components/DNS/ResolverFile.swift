@@ -2,7 +2,7 @@ internal import Core
 internal import Linux
 internal import Synchronization
 
-/// The servers that a resolv.conf(5) names, as it says them by now: a machine that changes networks gets other ones.
+/// The current servers of a resolv.conf(5). The file is reread, because a machine that changes networks gets others.
 ///
 /// State: `Mutex`.
 final class ResolverFile: Sendable {

@@ -1,8 +1,8 @@
 internal import Core
 
-/// A server that is asked for names of others.
+/// An upstream server, to which names outside the cluster are forwarded.
 struct UpstreamServer: Hashable, Sendable, CustomStringConvertible {
-    /// Servers that one file may name, as the C library has it.
+    /// The number of servers that are used from one file, the same as in the C library.
     private static let countMax = 3
 
     var address: String

@@ -45,7 +45,7 @@ extension WireName {
         self.init(name)
     }
 
-    /// Labels that the source code names.
+    /// Creates a name from a constant in the source code, which is known to be valid.
     init(known text: String) {
         self = WireName(text) ?? WireName()
     }

@@ -5,14 +5,14 @@ internal import DNSMessages
 ///
 /// The names of Services and their endpoints, and names that do not exist, take no allocation.
 struct ZoneAnswers: Sendable {
-    /// The zone's word on a name.
+    /// The result of looking up a name in the zone.
     enum Finding: Equatable {
         /// The name exists; the records of the type, if it has any, have been written.
         case exists
         case noSuchName
-        /// The name is that of an ExternalName Service, and stands for this one.
+        /// The name belongs to an ExternalName Service, and is an alias for the given name.
         case alias(WireName)
-        /// The name is not the zone's to answer for.
+        /// The zone is not authoritative for the name.
         case elsewhere
     }
 
@@ -22,7 +22,7 @@ struct ZoneAnswers: Sendable {
         static let version = WireName(known: "dns-version")
         static let server = WireName(known: "kube-dns.kube-system.svc")
         static let mailbox = WireName(known: "hostmaster")
-        /// The serial number, and the times that only a secondary server would go by.
+        /// The SOA serial number, and the timers that only a secondary server would use.
         static let authorityNumbers: [UInt32] = [1, 7200, 1800, 86_400]
     }
 
@@ -62,7 +62,7 @@ struct ZoneAnswers: Sendable {
         return .exists
     }
 
-    /// Adds the SOA record, by which resolvers know how long to believe a denial (RFC 2308 §3).
+    /// Adds the SOA record, which tells resolvers how long to cache a negative answer (RFC 2308 §3).
     func addAuthority(for query: borrowing DNSQuery, to section: DNSReply.Section, of reply: inout DNSReply) {
         guard query.name.depth(below: self.zone.domain) != nil else { return }
         let offset = query.name.bytes.count - self.zone.domain.bytes.count
@@ -112,8 +112,8 @@ struct ZoneAnswers: Sendable {
         return exists ? .exists : .noSuchName
     }
 
-    /// Adds the records that a Service or slice has for the labels before the Service's name; false if they are no
-    /// name of it.
+    /// Adds the records that a Service or slice has for `prefix`, the labels before the Service's name. Returns false
+    /// if it has no such name.
     private func addRecords(
         of part: ZoneEntry,
         at prefix: ArraySlice<UInt8>,
@@ -172,7 +172,7 @@ struct ZoneAnswers: Sendable {
         return owners.isEmpty ? .elsewhere : .exists
     }
 
-    /// False for a name that would be too long, as under a long domain it may.
+    /// False if the host's full name would be too long, which can happen under a long cluster domain.
     private func canName(_ host: ArraySlice<UInt8>, in part: ZoneEntry) -> Bool {
         host.count + part.key.labels.count + Labels.service.bytes.count + self.zone.domain.bytes.count
             < DNSName.sizeBytesMax

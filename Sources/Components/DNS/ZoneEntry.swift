@@ -10,7 +10,7 @@ internal import Wire
 /// | size | the labels <service>.<namespace> |  then for each item:  | kind | size | name | size | value |
 /// ```
 struct ZoneEntry: Equatable, Sendable {
-    /// The name of a Service: the beginning of some bytes, so that a key shares them with its entry.
+    /// The name of a Service. It is a prefix of `bytes`, so that a key can share its entry's storage.
     struct Key: Hashable, Sendable {
         fileprivate var bytes: [UInt8] = [0]
 
@@ -69,7 +69,8 @@ struct ZoneEntry: Equatable, Sendable {
             return nil
         }
 
-        /// Compares in place, and from the end, where the hostnames of a Service differ: it may have thousands.
+        /// Compares a name in place and from the end, where a Service's hostnames differ, because it may have
+        /// thousands.
         private func isWanted(name range: Range<Int>) -> Bool {
             guard range.count == self.name.count else { return self.name.isEmpty }
             let shift = self.name.startIndex - range.lowerBound
@@ -83,7 +84,7 @@ struct ZoneEntry: Equatable, Sendable {
     /// True if it has no items, and so stands for no name.
     var isEmpty: Bool { self.bytes.count == 1 + Int(self.bytes[0]) }
     var isHeadless: Bool { self.items(.headless).contains { _ in true } }
-    /// Each once, however often a slice repeats it.
+    /// The entry's addresses, without duplicates.
     var addresses: Set<UInt128> { Set(self.items(.host).lazy.map { UInt128(mapping: $0.value) }) }
     var alias: ArraySlice<UInt8>? { self.items(.alias).first { _ in true }?.value }
 
@@ -115,10 +116,10 @@ struct ZoneEntry: Equatable, Sendable {
         self.shrink()
     }
 
-    /// Nil for a slice that gives no name an address: none is ready, or its Service has a ClusterIP.
+    /// Returns nil for a slice that yields no records: it has no ready endpoint, or its Service has a ClusterIP.
     init?(_ slice: DiscoveryV1.EndpointSlice) {
         let labels = slice.metadata.labels
-        // Only that controller is bound to mark the slices of headless Services.
+        // Only the EndpointSlice controller is guaranteed to label the slices of headless Services.
         let isMarked = labels[DiscoveryV1.EndpointSlice.managedByLabel] == DiscoveryV1.EndpointSlice.controllerName
         guard !isMarked || labels["service.kubernetes.io/headless"] != nil else { return nil }
         self.init(
@@ -152,7 +153,7 @@ struct ZoneEntry: Equatable, Sendable {
         self.bytes += [kind.rawValue, UInt8(name.count)] + name + [UInt8(value.count)] + value
     }
 
-    /// An array that has grown keeps up to as much room again.
+    /// Frees the spare capacity of `bytes`, which after growth may be as large as its content.
     private mutating func shrink() {
         self.bytes = self.bytes.map(\.self)
     }

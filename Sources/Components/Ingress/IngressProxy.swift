@@ -11,7 +11,7 @@ internal import Wire
 ///
 /// Until then it only watches, and has no timer.
 package struct IngressProxy: Sendable {
-    /// The interval at which HAProxy is looked after, and what has failed is tried again.
+    /// The interval at which HAProxy is checked and failures are retried.
     private static let checkInterval = Duration.seconds(2)
 
     private let nodeName: String
@@ -68,7 +68,7 @@ package struct IngressProxy: Sendable {
         let head = try informers.tableHead()
         let (phaseWakeup, wakeup) = (WakeupSignal(), WakeupSignal())
         head.onChange { _, new in
-            // A head that somebody has deleted is about to be published again.
+            // A deletion of the head Secret is ignored, because it is about to be published again.
             guard new != nil else { return }
             phaseWakeup.signal()
             wakeup.signal()
@@ -142,7 +142,7 @@ package struct IngressProxy: Sendable {
 
     private func report(_ problem: String, to events: EventRecorder) {
         self.logger.warning("failed to serve all routes", metadata: [LogKey.error: "\(problem)"])
-        // As the kubelet names its Node.
+        // The reference has the form that the kubelet uses for its Node.
         let node = CoreV1.ObjectReference(node: self.nodeName)
         events.record(node, .warning, reason: "FailedToServeIngress", message: problem)
     }

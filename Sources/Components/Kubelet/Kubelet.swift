@@ -7,7 +7,7 @@ internal import RPC
 internal import Transport
 internal import Wire
 
-/// The agent of one node: runs the pods that are bound to it, and tells the API server how they and the node are.
+/// The agent of one node: runs the pods that are bound to it, and reports their status and the node's.
 package final class Kubelet: Sendable {
     private let configuration: Configuration
     private let client: KubernetesClient?
@@ -31,7 +31,7 @@ package final class Kubelet: Sendable {
         self.runtime = try HTTPClient(endpoint: .unix(path: configuration.runtimeSocketPath), logger: logger)
     }
 
-    /// A kubelet that keeps its own credentials.
+    /// Creates a kubelet that manages its own credentials.
     package init(
         configuration: Configuration,
         credentials: KubeletCredentials,
@@ -76,7 +76,7 @@ package final class Kubelet: Sendable {
         await self.runtime.shutdown()
     }
 
-    /// Asks the runtime who makes control groups; a few times, as it may only have begun.
+    /// Asks the runtime for its cgroup driver. Tries a few times, because the runtime may have only just started.
     private func cgroupDriver(_ cri: CRIClient) async throws -> CgroupDriver? {
         for _ in 1..<3 {
             do throws(CRIError) {
@@ -89,7 +89,7 @@ package final class Kubelet: Sendable {
         return try await cri.cgroupDriver()
     }
 
-    /// Asks the runtime who it is, until it answers; nil when the task is cancelled.
+    /// Asks the runtime for its version until it answers; returns nil if the task is cancelled.
     private func waitForRuntime(_ cri: CRIClient) async -> CRI.VersionResponse? {
         var delay = Duration.milliseconds(50)
         while !Task.isCancelled {

@@ -2,7 +2,8 @@ internal import Core
 internal import Linux
 internal import Logging
 
-/// The kubelet's configuration, node, runtime and clock. Every part may use it, so it holds no part.
+/// The kubelet's configuration, node, runtime and clock. Every part of the kubelet may use it, so it must not refer to
+/// any of them.
 final class KubeletContext: Sendable {
     let cri: CRIClient
     let configuration: Kubelet.Configuration

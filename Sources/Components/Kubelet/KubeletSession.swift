@@ -23,7 +23,7 @@ final class KubeletSession: Sendable {
         var informers: SharedInformers
         var recorder: EventRecorder
         var references: ReferenceWatcher
-        /// Keeps the kubelet's client certificate alive; nil when that is somebody else's business.
+        /// The manager that rotates the kubelet's client certificate; nil if the kubelet does not rotate it.
         var credentials: CertificateManager?
     }
 
@@ -143,7 +143,7 @@ final class KubeletSession: Sendable {
                 ) {
                     self.cluster?.recorder.record(self.context.node.reference, $0, reason: $1, message: $2)
                 }
-                // The only one that is done some day.
+                // This is a plain task, because it is the only one that is expected to finish.
                 group.addTask { try await enforcer.run() }
             }
             self.guardNode(in: &group)
@@ -160,7 +160,7 @@ final class KubeletSession: Sendable {
                     client: self.cluster?.client,
                     cluster: self.cluster?.api
                 )
-                // Known before anything is taken for an orphan.
+                // Static pods must be known before the orphan cleaner runs, or it would remove them.
                 var complaints: Set<String> = []
                 await source.scan(&complaints)
                 group.addPart("static pods") { await source.run() }
@@ -169,7 +169,7 @@ final class KubeletSession: Sendable {
             if self.cluster == nil {
                 group.addPart("orphan cleaner") { await OrphanCleaner(tools: self.tools, pods: self.pods).run() }
             }
-            // Not `waitForAll`, which tells of a part that failed only once all others have ended, too.
+            // `waitForAll` is not used, because it reports a failed part only after all others have ended too.
             for try await _ in group {}
         }
     }
@@ -206,7 +206,7 @@ final class KubeletSession: Sendable {
         }
     }
 
-    /// Starts what gives out devices and CPUs.
+    /// Starts the device manager, the plugin registry, the CSINode sync and the CPU reconciler.
     private func serveResources(in group: inout ThrowingTaskGroup<Void, any Error>) {
         guard let resources = self.tools.resources else { return }
         group.addPart("device manager") { try await resources.devices.run() }
@@ -265,7 +265,7 @@ final class KubeletSession: Sendable {
             lease: lease,
             port: port
         )
-        // Who calls the node silent is answered at once.
+        // If a node condition is set to Unknown, the status is reported again at once.
         cluster.api.nodeInformer.onChange { [statusWakeup = self.tools.statusWakeup] _, node in
             if node?.status.conditions.contains(where: { $0.status == "Unknown" }) ?? false { statusWakeup.signal() }
         }
@@ -296,7 +296,7 @@ final class KubeletSession: Sendable {
             await reporter.register()
             await withDiscardingTaskGroup { group in
                 group.addTask { await reporter.run() }
-                // On threads of its own: whatever else the process is busy with, the node is not taken for dead.
+                // High priority runs it on separate threads, so that a busy kubelet is not taken for a dead node.
                 group.addTask(priority: .high) { await lease.run() }
             }
         }

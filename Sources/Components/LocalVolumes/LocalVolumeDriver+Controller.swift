@@ -4,7 +4,7 @@ internal import Wire
 
 /// CSI's Controller service, for the volumes of this node.
 extension LocalVolumeDriver {
-    /// The size of a volume for which none is asked.
+    /// The size of a volume whose request gives none.
     private static let defaultBytes: Int64 = 1 << 30
 
     func serveController(on router: GRPCRouter) {
@@ -100,7 +100,7 @@ extension LocalVolumeDriver {
         return source.volume.volumeId.isEmpty ? nil : try self.item(.volume, source.volume.volumeId)
     }
 
-    /// Nil if the range leaves it open.
+    /// Returns the size for a capacity range; nil if the range specifies none.
     private static func size(_ range: CSI.CapacityRange) throws(GRPCStatus) -> Int64? {
         let (least, most) = (range.requiredBytes, range.limitBytes)
         guard least >= 0, most == 0 || most >= least else {
@@ -116,7 +116,7 @@ extension LocalVolumeDriver {
         for capability in capabilities { _ = try capability.mountFlags() }
     }
 
-    /// The driver has none, and one that is ignored would be a promise that nobody keeps.
+    /// Rejects parameters. The driver has none, and ignoring one would hide that it has no effect.
     private static func check(parameters: [String: String]) throws(GRPCStatus) {
         guard let name = parameters.keys.filter({ !$0.hasPrefix("csi.storage.k8s.io/") }).min() else { return }
         throw GRPCStatus(.invalidArgument, "unknown parameter \"\(name)\"")

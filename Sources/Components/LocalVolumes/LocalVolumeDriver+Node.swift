@@ -34,7 +34,7 @@ extension LocalVolumeDriver {
         router.register(Service.nodeGetVolumeStats) { request, _ in try await self.usage(request) }
     }
 
-    /// Under a project quota the kernel reports that; else the volume has what its disk has.
+    /// Returns a volume's usage: that of its project quota if it has one, and otherwise that of its disk.
     private func usage(_ request: CSI.NodeGetVolumeStatsRequest) async throws -> CSI.NodeGetVolumeStatsResponse {
         let item = try self.item(.volume, request.volumeId)
         let disk = try await self.operations.run {
@@ -63,8 +63,8 @@ extension LocalVolumeDriver {
 }
 
 extension CSI.VolumeCapability {
-    /// The flags of the bind mount. Throws for what a directory cannot be. All access modes are possible, since the
-    /// volume's topology brings all its pods to one node.
+    /// Returns the flags of the bind mount, and throws for a capability that a directory cannot have. All access modes
+    /// are supported, because the volume's topology brings all its pods to one node.
     func mountFlags() throws(GRPCStatus) -> MountFlags {
         guard self.underlying.has(2) else {
             throw GRPCStatus(.invalidArgument, "volumes are directories: volumeMode Block is not supported")

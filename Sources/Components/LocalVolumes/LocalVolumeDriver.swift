@@ -7,18 +7,18 @@ internal import Transport
 internal import Wire
 
 /// The CSI driver `local.martlet.io`, whose volumes are directories on their node. It serves CSI's three services and
-/// its registration with the kubelet on one unix socket, and knows no API server.
+/// its registration with the kubelet on one unix socket, and never talks to the API server.
 package final class LocalVolumeDriver: Sendable {
     /// The driver's configuration.
     package struct Configuration: Sendable {
         /// The node's name, which is its topology.
         package var nodeName: String
-        /// The directory of volumes and snapshots; made with the first.
+        /// The directory of volumes and snapshots, which is created with the first volume.
         package var directory: String
         /// The socket, in the kubelet's `plugins_registry`.
         package var socket: String
 
-        /// A configuration.
+        /// Creates a configuration.
         package init(nodeName: String, directory: String, socket: String) {
             self.nodeName = nodeName
             self.directory = directory

@@ -69,7 +69,7 @@ package struct VolumeDirectory: Sendable {
     }
 
     /// Moves staged items into place. No pod may use them meanwhile.
-    /// - Parameter aside: the directory on the same disk that receives whatever is in their way.
+    /// - Parameter aside: a directory on the same disk, to which existing items of the same names are moved.
     package func adopt(_ names: [String], movingAsideTo aside: String) throws {
         func move(_ name: String, from source: String, to target: String) throws {
             try Files.makeDirectories(Files.parent("\(target)/\(name)"), mode: 0o700)

@@ -3,17 +3,17 @@ internal import NIOPosix
 internal import RPC
 internal import Synchronization
 
-/// The operations under way, on threads of their own. A second one on an item is `Aborted`, as CSI has it: so a caller
-/// whose time is up asks again until a long copy has ended.
+/// Runs volume operations on dedicated threads. A second operation on an item fails with `Aborted`, as CSI specifies,
+/// so a caller that times out retries until a long copy has ended.
 ///
 /// State: `Mutex`.
 final class VolumeOperations: Sendable {
-    /// Copies and deletions may take hours, and never get the last thread: pods have to start meanwhile.
+    /// The limit on copies and deletions. They may take hours, so one thread is kept free for starting pods.
     private static let lengthyMax = 3
 
     private struct State {
         var written: Set<VolumeStoreItem> = []
-        /// Once for each reader.
+        /// The items that are being read, with one entry per reader.
         var read: [VolumeStoreItem] = []
         var lengthy = 0
     }

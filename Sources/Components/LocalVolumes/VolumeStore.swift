@@ -2,17 +2,17 @@ internal import Core
 internal import Linux
 internal import RPC
 
-/// The volumes and snapshots of one node. Every function blocks, may be repeated, and may be cut off at any point; the
-/// caller sees to it that no two work on one item at a time.
+/// The volumes and snapshots of one node. Every function blocks, is idempotent, and may be interrupted at any point.
+/// The caller must ensure that only one operation at a time works on an item.
 struct VolumeStore: Sendable {
-    /// Projects far from those that administrators and Kubernetes' kubelet give out.
+    /// The range of quota project IDs, far from those that administrators and Kubernetes' kubelet assign.
     private static let projects: ClosedRange<UInt32> = 1 << 30...(1 << 31) - 1
     private static let projectAttemptsMax = 100
 
     let root: String
     let system: any SystemCalls
     let clock: any WallClock
-    /// Ends a copy that is under way.
+    /// Returns true if a copy in progress should be aborted.
     let isCancelled: @Sendable () -> Bool
 
     /// Makes an item, empty or as a copy.
@@ -22,7 +22,7 @@ struct VolumeStore: Sendable {
             guard found.source == source?.title ?? "" else {
                 throw GRPCStatus(.alreadyExists, "\(item.title) exists, and has another source")
             }
-            // A claim's request may have been raised since.
+            // The PVC's request may have been raised in the meantime.
             return try sizeBytes.map { try self.expand(item, toBytes: $0) } ?? found
         }
         let least = try source?.requiredRecord().sizeBytes ?? 0
@@ -35,7 +35,7 @@ struct VolumeStore: Sendable {
             let text = "requested size \(record.sizeBytes) is less than the size \(least) of \(record.source)"
             throw GRPCStatus(.outOfRange, text)
         }
-        // An attempt that was cut off may have left a part.
+        // An interrupted attempt may have left partial data.
         try Files.removeTree(item.directory)
         try self.requireRoom(toCopy: source)
         do {
@@ -61,7 +61,7 @@ struct VolumeStore: Sendable {
     {
         var record = record
         try Files.makeDirectories(item.data, mode: 0o700)
-        // Pods run as any user. The directories above keep out the node's own.
+        // Pods may run as any user. The parent directories keep the node's own users out.
         try Files.setMode(item.data, 0o777)
         let quota = item.kind == .volume ? ProjectQuota(directory: self.root) : nil
         if let quota {
@@ -103,7 +103,7 @@ struct VolumeStore: Sendable {
             throw GRPCStatus(.failedPrecondition, "\(item.title) is still mounted at \(mount.target)")
         }
         if let record = try? item.record() { try self.limit(record.project, toBytes: 0) }
-        // First, so that no half of the data counts as a volume.
+        // The record is removed first, so that partly deleted data never counts as a volume.
         try Files.remove(item.recordPath)
         try Files.removeTree(item.directory)
     }
@@ -115,13 +115,13 @@ struct VolumeStore: Sendable {
 
     // MARK: Mounting
 
-    /// Binds a volume to a pod's directory. A volume that is missing is never made anew here: a database would start
-    /// empty only because its disk is not mounted.
+    /// Bind-mounts a volume into a pod's directory. A missing volume is never recreated here, or a database would start
+    /// empty just because its disk is not mounted.
     func publish(_ item: VolumeStoreItem, at target: String, flags: MountFlags) throws {
         _ = try item.requiredRecord()
         guard try !self.isMounted(target) else { return }
         try Files.makeDirectories(target, mode: 0o750)
-        // Flags of its own replace all that the mount would have of the disk's.
+        // A mount's own flags replace those that it would inherit from the disk, so those are repeated.
         let kept = Mount(source: "", target: "", type: "", options: try MountFlags.lockedOptions(of: item.data))
         try self.system.mount(Mount(source: item.data, target: target, flags: [flags, kept.flags, .bind]))
     }
@@ -132,7 +132,7 @@ struct VolumeStore: Sendable {
     }
 
     private func isMounted(_ target: String) throws -> Bool {
-        // The table has paths without links.
+        // The mount table lists paths with symlinks resolved.
         guard let path = (try? Descriptor(path: target, [.pathOnly, .noFollow]))?.path else { return false }
         return try self.system.mountTable().entries.contains { $0.target == path }
     }

@@ -13,7 +13,7 @@ struct VolumeStoreItem: Hashable, Sendable {
     let id: String
     let directory: String
 
-    /// Throws for an ID that could name anything but an entry of its own.
+    /// Throws for an ID that is not a plain file name, and so could refer to another path.
     init(_ kind: Kind, id: String, root: String) throws(GRPCStatus) {
         let isPlain = id.allSatisfy { $0.isASCII && ($0.isLetter || $0.isNumber || "-_.".contains($0)) }
         guard isPlain, (1...Self.idBytesMax).contains(id.utf8.count), !id.hasPrefix(".") else {
@@ -45,7 +45,7 @@ struct VolumeStoreItem: Hashable, Sendable {
         return record
     }
 
-    /// The record of one that has to exist. Blocking.
+    /// Returns the item's record, and throws if the item does not exist. Blocking.
     func requiredRecord() throws -> VolumeRecord {
         guard let record = try self.record() else {
             throw GRPCStatus(.notFound, "\(self.title) does not exist: there is no \(self.recordPath)")

@@ -21,7 +21,7 @@ enum Conntrack {
 
     /// IPCTNL_MSG_CT_GET and _DELETE, with NFNL_SUBSYS_CTNETLINK in the upper byte.
     private static let (get, delete): (UInt16, UInt16) = (0x101, 0x102)
-    /// Few enough for the socket to hold an error for each.
+    /// The batch size, small enough for the socket to hold an error for each deletion.
     private static let deletionsPerDatagram = 64
 
     /// Deletes the connections of a family that `isStale` picks, in one pass over the table.

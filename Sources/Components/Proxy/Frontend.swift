@@ -3,7 +3,7 @@ internal import Core
 /// A destination of clients that a Service port claims: address, protocol and port.
 struct Frontend: Hashable, Sendable {
     var family: IPFamily
-    /// Nil for a node port, which all addresses of the node have.
+    /// The address; nil for a node port, which is open on all addresses of the node.
     var address: IPAddress?
     var transport: ServicePort.TransportProtocol
     var port: UInt16

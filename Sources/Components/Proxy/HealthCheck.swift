@@ -8,13 +8,13 @@ struct HealthCheck: Hashable, Sendable {
     var service: String
     var localEndpoints: Int
 
-    /// The answers for all services that have a port for such questions, by that port.
+    /// Returns the health checks of all Services that have a `healthCheckNodePort`, by that port.
     static func all(for ports: [ServicePort]) -> [UInt16: HealthCheck] {
         let asked = Dictionary(grouping: ports.filter { $0.healthCheckPort != nil }, by: \.healthCheckPort)
         var checks: [UInt16: HealthCheck] = [:]
         for (number, ports) in asked {
             guard let number, let first = ports.first else { continue }
-            // No new connections for pods that end.
+            // Terminating pods do not count, because they should get no new connections.
             let endpoints = ports.flatMap(\.endpoints).filter { $0.isLocal && !$0.isEnding }
             checks[number] = HealthCheck(
                 namespace: first.owner.namespace,
@@ -27,7 +27,7 @@ struct HealthCheck: Hashable, Sendable {
         return checks
     }
 
-    /// The answer, as kube-proxy gives it; its status is all that most balancers look at.
+    /// Returns the response in kube-proxy's format. Most load balancers look only at its status code.
     func answer(isProxyHealthy: Bool) -> HealthCheckServers.Answer {
         let text = """
             {

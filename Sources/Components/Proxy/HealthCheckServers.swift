@@ -5,7 +5,7 @@ internal import NIOCore
 internal import Synchronization
 internal import Transport
 
-/// Answers the health checks of load balancers, each at the port that its service has for them.
+/// Answers the health checks of load balancers, on each Service's `healthCheckNodePort`.
 ///
 /// State: `Mutex`; servers run as children of `run`.
 final class HealthCheckServers: Sendable {
@@ -43,7 +43,7 @@ final class HealthCheckServers: Sendable {
         self.clock = clock
     }
 
-    /// Makes these the answers, and their ports those that are open.
+    /// Replaces the health checks, opening and closing ports to match.
     func update(_ checks: [UInt16: HealthCheck]) {
         guard self.state.withLock({ $0.checks != checks }) else { return }
         let ends = self.state.withLock { state in
@@ -89,11 +89,11 @@ final class HealthCheckServers: Sendable {
             group.cancelAll()
         }
         self.state.withLock { $0.ends[port] = nil }
-        // It may be wanted again by now.
+        // The port may be needed again by now.
         self.wakeup.signal()
     }
 
-    /// Answers by the request's path until cancelled, and waits for a port that is in use.
+    /// Serves a port until cancelled, answering by the request's path. Retries while the port is in use.
     func serve(_ port: UInt16, host: String? = nil, answer: @escaping @Sendable (String) -> Answer?) async {
         var delay = Self.retryDelay.first
         while !Task.isCancelled {

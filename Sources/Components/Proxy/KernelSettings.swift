@@ -20,7 +20,7 @@ package enum KernelSettings {
             .map { "\($0.path) is not \($0.value), and cannot be written" }
     }
 
-    /// Writes what differs; what is right already is not touched, since /proc/sys may be read-only then.
+    /// Writes the sysctls that differ. Correct ones are not touched, because /proc/sys may be read-only.
     static func apply() throws(ProxyError) {
         for (path, value) in Self.needed {
             if Self.read(path) == value { continue }

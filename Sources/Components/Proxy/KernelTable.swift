@@ -1,23 +1,23 @@
 internal import Glibc
 internal import Linux
 
-/// The table that stands in the kernel, which others may change. Confined to the task that keeps it.
+/// Manages an nftables table in the kernel, which others may also change. Confined to the task that owns it.
 package struct KernelTable {
-    /// So many bulk elements may be read back for each `look`, on average: a dump takes the kernel quadratic time.
+    /// The average number of bulk elements that each `look` may read back. A dump takes the kernel quadratic time.
     private static let elementsPerLook = 10_000
 
     private let nft: NftClient
     private var channel: Netlink.Channel?
     private var table: NftTable?
-    /// The table's text (chains, rules, all elements but bulk ones) as one number, read back after it was written.
+    /// A hash of the table's chains, rules and non-bulk elements, read back after they were written.
     private var content: Int?
     /// The sum of the hash values of the bulk elements that were written, and their number.
     private var bulk = (checksum: 0, count: 0)
-    /// The last generation of the ruleset in which the table was whole.
+    /// The last ruleset generation in which the table was verified to be intact.
     private var verified: UInt32?
     private var looksSinceDump = 0
 
-    /// Nothing is known of the kernel's table yet.
+    /// Creates a manager that knows nothing of the kernel's table yet.
     package init(_ nft: NftClient) {
         self.nft = nft
     }
@@ -25,14 +25,14 @@ package struct KernelTable {
     /// False if the next `put` replaces the table, and so needs all bulk elements rather than their changes.
     var isKnown: Bool { self.table != nil }
 
-    /// Makes the kernel's table what `table` says, in one transaction. What is there is replaced whole unless it is
-    /// known, save for what rules have put into sets.
+    /// Applies `table` to the kernel in one transaction. Unless the kernel's table is known, it is replaced entirely,
+    /// except for the elements that rules have added to sets.
     package mutating func put(_ table: NftTable) async throws {
         try await self.put(table, elements: NftBatch())
     }
 
-    /// The same with bulk elements, which change in one transaction. The chains that they lead to are added before it,
-    /// and removed after it, so that no packet meets half a change.
+    /// Applies `table` and the changes of its bulk elements, which take effect in one transaction. The chains that they
+    /// lead to are added before it and removed after it, so that no packet sees half a change.
     mutating func put(_ table: NftTable, elements: NftBatch) async throws {
         guard table != self.table || !elements.isEmpty else { return }
         await TransactionQueue.shared.enter()
@@ -52,7 +52,7 @@ package struct KernelTable {
 
     private mutating func update(from known: NftTable, to table: NftTable, elements: NftBatch) async throws {
         let isNewText = table != known
-        // What is read back afterwards would pass for ours, whatever others have done to it before.
+        // Drift is checked first, because the read-back after the update would accept others' changes as ours.
         if isNewText, try !self.isUntouched(), try Self.content(of: known) != self.content { self.content = nil }
         let staged = isNewText && !elements.isEmpty ? table.keepingLeftovers(of: known) : table
         let start = try self.generation()
@@ -79,7 +79,7 @@ package struct KernelTable {
         try self.readBack(table, since: start)
     }
 
-    /// Replaces a table in place, so that it serves without a gap, and clients keep to their endpoints.
+    /// Replaces a table in place, so that it serves without a gap and clients keep their session affinity.
     private mutating func takeOver(_ table: NftTable, elements: NftBatch) async throws {
         var found = table
         // NFTA_CHAIN_NAME and NFTA_SET_NAME; the names of anonymous sets begin with underscores.
@@ -115,7 +115,7 @@ package struct KernelTable {
 
     private mutating func readBack(_ table: NftTable, since start: UInt32) throws {
         let content = try Self.content(of: table)
-        // Where a stranger's transaction came between, what was seen may be its work.
+        // If another process's transaction came in between, the read-back may include its changes.
         self.content = TransactionQueue.shared.areOwn(from: start, to: try self.generation()) ? content : nil
     }
 
@@ -126,16 +126,16 @@ package struct KernelTable {
 
     /// The result of checking the kernel's table.
     package enum Finding: Hashable, Sendable {
-        /// It is as it was put.
+        /// The table is unchanged since it was applied.
         case whole
         /// Somebody has changed it.
         case changed
-        /// Nobody can tell: none was put, or others changed the ruleset at the same moment.
+        /// The state is unknown: no table was applied, or others changed the ruleset at the same moment.
         case unknown
     }
 
-    /// Compares the kernel's table with what was put; unless it is whole, the next `put` replaces it. While no other
-    /// process changes any table, this is one question to the kernel.
+    /// Compares the kernel's table with the one last applied. Unless it is intact, the next `put` replaces it. While no
+    /// other process changes any table, this takes a single request to the kernel.
     package mutating func look() throws -> Finding {
         let finding = try self.compare()
         if finding != .whole { self.table = nil }
@@ -159,7 +159,7 @@ package struct KernelTable {
         return .whole
     }
 
-    /// True if all transactions since the table was last whole were this process's.
+    /// True if all transactions since the table was last verified were this process's.
     private mutating func isUntouched() throws(SyscallError) -> Bool {
         let generation = try self.generation()
         guard let verified = self.verified, TransactionQueue.shared.areOwn(from: verified, to: generation) else {
@@ -185,20 +185,20 @@ package struct KernelTable {
         return try self.channel?.submit(messages) ?? []
     }
 
-    /// The table with its chains, its rules and the elements that `nft` wrote, as one number.
+    /// Returns a hash of the table with its chains, its rules and the elements that `nft` wrote.
     private static func content(of table: NftTable) throws(SyscallError) -> Int {
         var sum = 0
         func add(_ bytes: ArraySlice<UInt8>) {
             var hasher = Hasher()
             bytes.withUnsafeBytes { hasher.combine(bytes: $0) }
-            // A sum: the kernel tells the elements of a set in any order.
+            // The hashes are summed, because the kernel lists a set's elements in any order.
             sum &+= hasher.finalize()
         }
         for object in try NftRequest.tables.objects(of: table) + NftRequest.rules.objects(of: table) {
             add(object.bytes)
         }
         for chain in try NftRequest.chains.objects(of: table) {
-            // NFTA_CHAIN_USE counts the elements that lead to it.
+            // NFTA_CHAIN_USE is skipped, because it counts the elements that lead to the chain.
             for attribute in chain where attribute.type != 6 { add(attribute.value) }
         }
         for (name, collection) in table.collections where !collection.isDynamic && !collection.isBulk {

@@ -2,10 +2,10 @@ internal import Linux
 
 /// The changes to the elements of a table's bulk collections that take effect in one transaction.
 struct NftBatch: Sendable {
-    /// So many fit into one attribute, each with the longest name of a chain.
+    /// The number of elements that fit into one attribute, even with the longest chain name.
     private static let elementsPerMessage = 128
 
-    /// They go first, so that an element with a new value is in both lists.
+    /// The elements to remove. Removals are applied first, so an element whose value changes is in both lists.
     var removals: [NftElement] = []
     var additions: [NftElement] = []
 

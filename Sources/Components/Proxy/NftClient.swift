@@ -3,7 +3,7 @@ internal import Core
 /// Puts tables into the kernel, each in one transaction of `nft`.
 package struct NftClient: Sendable {
     private let program: Program
-    /// The time after which `nft` is killed: one that hangs would hold up all tables of the process for good.
+    /// The time after which `nft` is killed, because a hung one would block all tables of the process forever.
     private var timeout = Duration.seconds(120)
 
     /// Finds `nft`.
@@ -14,7 +14,7 @@ package struct NftClient: Sendable {
         self.program = program
     }
 
-    /// Another program stands in for `nft`.
+    /// Creates a client that runs another program instead of `nft`.
     init(_ program: Program, timeout: Duration) {
         self.program = program
         self.timeout = timeout
@@ -33,7 +33,7 @@ package struct NftClient: Sendable {
         }
     }
 
-    /// Takes the table with that name out of the kernel, where there is one.
+    /// Removes the named table from the kernel, if it exists.
     package func remove(table name: String, family: NftTable.Family = .ip) async throws {
         try await self.apply("add table \(family.rawValue) \(name)\ndelete table \(family.rawValue) \(name)\n")
     }

@@ -1,6 +1,7 @@
 internal import Linux
 
-/// An element of a set or map as the kernel holds it. These go over nfnetlink: `nft` takes seconds to parse 100,000.
+/// An element of a set or map in the kernel's form. Elements are sent by nfnetlink, because `nft` takes seconds to
+/// parse 100,000 of them.
 struct NftElement: Hashable, Sendable {
     /// The value of a map's element.
     enum Value: Hashable, Sendable {
@@ -19,7 +20,7 @@ struct NftElement: Hashable, Sendable {
     /// `NFT_GOTO`; `NF_DROP` is 0.
     private static let gotoCode: [UInt8] = [0xFF, 0xFF, 0xFF, 0xFC]
 
-    /// Reads the attributes of an `NFTA_LIST_ELEM`. A verdict that no element of ours has is taken for data.
+    /// Parses the attributes of an `NFTA_LIST_ELEM`. A verdict that the proxy never writes is treated as data.
     init(_ bytes: ArraySlice<UInt8>, of collection: String) {
         let attributes = NetlinkAttributes(bytes)
         self.init(collection: collection, key: Array(attributes.nested(1)?.value(1) ?? []))

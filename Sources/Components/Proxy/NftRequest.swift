@@ -15,7 +15,7 @@ enum NftRequest: UInt16 {
     /// NFNL_SUBSYS_NFTABLES is in the upper byte.
     var type: UInt16 { 10 << 8 | self.rawValue }
 
-    /// `struct nfgenmsg`, and the first attributes: the table's name, then that of what is in it.
+    /// Returns a `struct nfgenmsg` and the first attributes: the table's name, then the name of an object in it.
     static func body(in family: NftTable.Family, names: [String]) -> [UInt8] {
         // NFPROTO_INET is 1.
         [family == .ip ? UInt8(AF_INET) : 1, 0, 0, 0]
@@ -33,7 +33,7 @@ enum NftRequest: UInt16 {
         }
     }
 
-    /// Hands the attributes of each element of a collection to `visit`; one that is not there has none.
+    /// Calls `visit` with the attributes of each element of a collection. A missing collection counts as empty.
     static func scanElements(
         of collection: String,
         in table: NftTable,

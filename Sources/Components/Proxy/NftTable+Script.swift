@@ -1,5 +1,5 @@
 extension NftTable {
-    /// The transaction that puts this table into the kernel, whatever stood there under its name before.
+    /// Returns the script that installs this table, replacing any table of the same name.
     package func replacementScript() -> String {
         // `delete` fails where there is no table, so it is added first; all of it takes effect at once or not at all.
         var lines = ["add", "delete", "add"].map { "\($0) table \(self.family.rawValue) \(self.name)" }
@@ -7,14 +7,14 @@ extension NftTable {
         return lines.joined(separator: "\n") + "\n"
     }
 
-    /// The transaction that puts this table's rules in the place of those in the kernel. Bulk and dynamic elements
-    /// stay, as do chains and collections of other names.
+    /// Returns the script that replaces the kernel's rules with this table's. Bulk and dynamic elements are kept, as
+    /// are chains and collections of other names.
     func takeoverScript() -> String {
         let lines = self.changes(from: NftTable(name: self.name), isTakeover: true)
         return (["add table \(self.family.rawValue) \(self.name)"] + lines).joined(separator: "\n") + "\n"
     }
 
-    /// The transaction that turns `previous`, which stands in the kernel, into this table; nil when they are equal.
+    /// Returns the script that turns `previous`, the table in the kernel, into this table; nil if they are equal.
     package func updateScript(from previous: NftTable) -> String? {
         let lines = self.changes(from: previous)
         return lines.isEmpty ? nil : lines.joined(separator: "\n") + "\n"
@@ -48,7 +48,7 @@ extension NftTable {
         }
         let gone = previous.chains.keys.filter { self.chains[$0] == nil }.sorted()
         let unused = previous.collections.filter { self.collections[$0.key] == nil }.sorted { $0.key < $1.key }
-        // All are emptied before any goes: chains and maps may jump to chains.
+        // Everything is flushed before anything is deleted, because chains and maps may jump to chains.
         lines += gone.map { "flush chain \(table) \($0)" }
         lines += unused.filter(\.value.isMap).map { "flush map \(table) \($0.key)" }
         lines += gone.map { "delete chain \(table) \($0)" }

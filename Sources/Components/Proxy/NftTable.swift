@@ -1,4 +1,4 @@
-/// An nftables table as a value: what shall stand in the kernel, in nft's own words.
+/// The desired content of an nftables table, in nft's syntax.
 package struct NftTable: Hashable, Sendable {
     /// A chain: what it hooks into, if anything, and its rules.
     package struct Chain: Hashable, Sendable {
@@ -59,7 +59,7 @@ package struct NftTable: Hashable, Sendable {
 
     /// The table's name.
     package var name: String
-    /// The packets that its hooks see.
+    /// The address family, which decides the packets that the table's hooks see.
     package var family: Family
     /// The sets and maps by name.
     package var collections: [String: Collection] = [:]

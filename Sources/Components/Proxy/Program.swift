@@ -15,7 +15,7 @@ package struct Program: Sendable {
     let name: String
     private let path: String
 
-    /// Finds the program where systems keep such; nil when it is not installed.
+    /// Finds the program in the standard system directories; nil if it is not installed.
     package init?(_ name: String) {
         guard let directory = Self.directories.first(where: { access("\($0)/\(name)", X_OK) == 0 }) else { return nil }
         self.name = name
@@ -28,12 +28,12 @@ package struct Program: Sendable {
         self.path = path
     }
 
-    /// Runs the program; what it complained of is the error's message.
+    /// Runs the program. If it fails, the error's message has the start of its stderr.
     package func run(_ arguments: [String], input: String = "") async throws {
         try await self.run(arguments, input: input, output: .discarded)
     }
 
-    /// Runs the program and returns what it printed, which must not be much.
+    /// Runs the program and returns its stdout, which is limited to 64 KiB.
     package func output(_ arguments: [String]) async throws -> String {
         try await self.run(arguments, input: "", output: .string(limit: Self.outputSizeBytesMax))
     }

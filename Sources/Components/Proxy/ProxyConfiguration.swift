@@ -12,10 +12,10 @@ package struct ProxyConfiguration: Sendable {
     package var podRanges: [CIDR]
     /// The addresses of the node's own pods.
     package var nodePodRanges: [CIDR]
-    /// The nftables table: one a cluster.
+    /// The name of the nftables table. Each cluster has its own.
     package var tableName = "martlet"
-    /// This node's own versions of EndpointSlices, which stand in for the cluster's of those names: every node answers
-    /// its pods' DNS queries itself.
+    /// This node's own versions of EndpointSlices, which replace the cluster's slices of the same names. This is how
+    /// every node answers its pods' DNS queries itself.
     package var localSlices: [DiscoveryV1.EndpointSlice] = []
     /// The port of `/healthz` and `/livez`, at all addresses; nil for none.
     package var healthPort: UInt16?

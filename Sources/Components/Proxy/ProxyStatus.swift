@@ -22,20 +22,20 @@ struct ProxyStatus: Sendable {
     private var answers: [String: [Int: Int]] = [:]
     private var lastQueued: Instant?
     private var lastSynced: Instant?
-    /// The steady time since which something has been waiting for the kernel.
+    /// The steady time since which a change has been waiting to be synced.
     private var waitingSince: Instant?
     private var durations = (
         all: Histogram(bounds: Self.bounds), full: Histogram(bounds: Self.bounds),
         partial: Histogram(bounds: Self.bounds)
     )
 
-    /// Notes that the kernel is behind.
+    /// Records that a change is waiting to be synced to the kernel.
     mutating func didQueue(now: Instant, steady: Instant) {
         self.lastQueued = now
         if self.waitingSince == nil { self.waitingSince = steady }
     }
 
-    /// Notes that the kernel has caught up.
+    /// Records a completed sync.
     mutating func didSync(in duration: Duration, isFull: Bool, now: Instant) {
         (self.lastSynced, self.waitingSince) = (now, nil)
         (self.services.pending, self.endpoints.pending) = (0, 0)
@@ -44,7 +44,7 @@ struct ProxyStatus: Sendable {
         if isFull { self.durations.full.record(seconds) } else { self.durations.partial.record(seconds) }
     }
 
-    /// Notes that the kernel was not behind after all.
+    /// Records that no sync was needed after all.
     mutating func didFindNoChange() {
         self.waitingSince = nil
     }

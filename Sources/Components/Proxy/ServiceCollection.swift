@@ -3,7 +3,8 @@ internal import Core
 /// The sets and maps of the service table, of which each address family has its own.
 enum ServiceCollection: Hashable {
     case services, nodePorts, guardedServices, refusedServices, refusedNodePorts, clusterAddresses, hairpins
-    /// One for each protocol: nft 1.0.6 cannot add a rule for an existing map whose type names `th dport`.
+    /// There is one map per protocol, because nft 1.0.6 cannot add a rule for an existing map whose type names `th
+    /// dport`.
     case endpoints(ServicePort.TransportProtocol)
     case nodeEndpoints(ServicePort.TransportProtocol)
 

@@ -1,13 +1,13 @@
 internal import Core
 internal import KubernetesClient
 
-/// The content of the service table, kept up to date Service by Service: a change costs as much as its Service is
-/// large, whatever the size of the cluster. Pure.
+/// The content of the service table, updated one Service at a time. The cost of a change depends on the size of its
+/// Service, not of the cluster. Pure.
 struct ServiceMaps {
     private static let apiServer = ObjectKey(namespace: "default", name: "kubernetes")
-    /// Pickers for up to so many TCP endpoints are there beforehand, so that such a Service never waits for `nft`.
+    /// The endpoint count up to which TCP pickers are created in advance, so that such a Service never waits for `nft`.
     private static let presetEndpointsMax = 16
-    /// So many pickers may be added before those without use are removed.
+    /// The number of pickers that may be added before the unused ones are removed.
     private static let sparePickersMax = 256
 
     let rules: ServiceRules
@@ -16,7 +16,7 @@ struct ServiceMaps {
     /// The routes that won their frontends, as of the last `takeChanges`.
     private(set) var routes: [Frontend: ServiceRoute] = [:]
     private(set) var healthChecks: [UInt16: HealthCheck] = [:]
-    /// The UDP frontends whose conntrack entries may lead astray; the caller empties it when it has seen to them.
+    /// The UDP frontends whose conntrack entries may be stale. The caller empties it after deleting those entries.
     var unswept: Set<Frontend> = []
 
     private var services: [ObjectKey: [ServicePort]] = [:]
@@ -113,8 +113,9 @@ struct ServiceMaps {
         if self.externalFrontends[address]?.isEmpty == true { self.externalFrontends[address] = nil }
     }
 
-    /// External addresses are whatever a service's author writes. They lead nobody away from a cluster address, nor
-    /// from where the API server itself listens. Among equal claims the first name wins, on every node alike.
+    /// Returns the route that gets a frontend. A Service's author can write any external address, so such an address
+    /// never captures a cluster IP or the API server's own endpoints. Among equal claims the first name wins, so that
+    /// all nodes agree.
     private func winner(of frontend: Frontend) -> ServiceRoute? {
         self.claims[frontend]?.lazy.filter { route in
             guard route.kind == .external, let address = frontend.address else { return true }

@@ -32,7 +32,7 @@ struct ServicePort: Hashable, Sendable {
         /// True if topology hints keep this node's connections from it, unless a local policy applies.
         var isForOtherZones = false
 
-        /// By address and port; of an endpoint that two slices name, the ready one comes first.
+        /// Orders by address and port. If two slices list the same endpoint, the ready one comes first.
         static func < (left: Endpoint, right: Endpoint) -> Bool {
             guard left.address == right.address else {
                 return left.address.bytes.lexicographicallyPrecedes(right.address.bytes)
@@ -41,7 +41,7 @@ struct ServicePort: Hashable, Sendable {
         }
     }
 
-    /// The service.
+    /// The Service that the port belongs to.
     var owner: ObjectKey
     /// The transport protocol.
     var transport = TransportProtocol.tcp
@@ -51,9 +51,9 @@ struct ServicePort: Hashable, Sendable {
     var clusterAddress: IPAddress
     /// Further addresses (external, load balancer) that reach the service.
     var externalAddresses: [IPAddress] = []
-    /// The load balancer IPs among those that admit only `sourceRanges`.
+    /// The load balancer IPs in `externalAddresses` that admit only `sourceRanges`.
     var guardedAddresses: [IPAddress] = []
-    /// The networks that may come in by the guarded addresses.
+    /// The networks that may connect to the guarded addresses.
     var sourceRanges: [CIDR] = []
     /// The port that reaches the service at every address of the node.
     var nodePort: UInt16?
@@ -65,12 +65,12 @@ struct ServicePort: Hashable, Sendable {
     var isExternalTrafficLocal = false
     /// The `healthCheckNodePort`, on which load balancers check for local endpoints.
     var healthCheckPort: UInt16?
-    /// The endpoints that are ready, and those that end but still serve.
+    /// The endpoints that are ready, and those that are terminating but still serving.
     var endpoints: [Endpoint]
 
     var family: IPFamily { self.clusterAddress.family }
 
-    /// The port's name within those of its own chains.
+    /// The part of the port's chain names that identifies the port.
     var place: String { "\(self.owner)/\(self.transport.rawValue)/\(self.port)/\(self.family.nftSuffix)" }
 
     /// All endpoints that connections may go to, on whichever node.
@@ -84,7 +84,7 @@ struct ServicePort: Hashable, Sendable {
 
     private var localEndpoints: [Endpoint] { Self.best(of: self.endpoints.filter(\.isLocal)) }
 
-    /// The ready ones; where there are none, those that end.
+    /// Returns the ready endpoints or, if there are none, the terminating ones.
     private static func best(of endpoints: [Endpoint]) -> [Endpoint] {
         let ready = endpoints.filter { !$0.isEnding }
         return ready.isEmpty ? endpoints : ready

@@ -5,14 +5,14 @@ package import Logging
 internal import Synchronization
 internal import Wire
 
-/// Keeps the node's nftables table as the services and endpoint slices say.
+/// Keeps the node's nftables table in sync with the Services and EndpointSlices.
 ///
 /// State: `Mutex` for the names of the Services that have changed, and for the status; the table lives in `run`'s own
-/// task. What others do to the table or to the kernel's settings is undone within seconds.
+/// task. Others' changes to the table or to the kernel's settings are reverted within seconds.
 package final class ServiceProxy: Sendable {
     /// The interval at which the kernel's rules are checked for drift.
     private static let checkInterval = Duration.seconds(5)
-    /// A sync is followed by a pause as long as it took, up to this, in which a burst of changes gathers.
+    /// The longest pause after a sync. The pause lasts as long as the sync took, so that a burst of changes is batched.
     private static let pauseMax = Duration.milliseconds(100)
     /// The initial and maximum backoff after a failed transaction.
     private static let retryDelay = (first: Duration.milliseconds(250), last: Duration.seconds(30))
@@ -189,7 +189,7 @@ package final class ServiceProxy: Sendable {
             return false
         }
         if isNew { changed.formUnion(sources.services.list().map { ObjectKey($0.metadata) }) }
-        // Taken out, so that changing it copies nothing.
+        // The value is moved out, so that changing it does not copy it.
         var maps = kept.maps.take() ?? ServiceMaps(self.rules())
         defer { (kept.maps, kept.zone) = (maps, zone) }
         let reader = ServiceTable(nodeName: self.configuration.nodeName, zone: zone)
@@ -217,7 +217,7 @@ package final class ServiceProxy: Sendable {
         return true
     }
 
-    /// Deletes stale conntrack entries. A failure holds no rule back: the next turn tries again.
+    /// Deletes stale conntrack entries. A failure does not block any rule, and the next round tries again.
     private func sweep(_ kept: inout Kept) {
         guard kept.maps?.unswept.isEmpty == false else { return }
         do {

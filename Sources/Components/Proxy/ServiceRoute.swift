@@ -1,7 +1,7 @@
 internal import Core
 internal import Linux
 
-/// The way from one frontend of a Service port to its endpoints, as elements of the table's maps.
+/// The route from one frontend of a Service port to its endpoints, as elements of the table's maps.
 struct ServiceRoute: Hashable, Sendable {
     /// A chain that all routes with the same policy and number of endpoints share: `numgen` takes its modulus from
     /// the rule, not from a map.
@@ -56,7 +56,7 @@ struct ServiceRoute: Hashable, Sendable {
         let endpoints = self.kind == .clusterIP ? port.internalEndpoints : port.clusterEndpoints
         let local = self.kind != .clusterIP && port.isExternalTrafficLocal ? port.externalEndpoints : nil
         if (local ?? endpoints).isEmpty {
-            // Where only the policy keeps clients from the endpoints, their next try may reach a better node.
+            // Packets are dropped if only the traffic policy excludes the endpoints: a retry may reach another node.
             add(isNodePort ? .refusedNodePorts : .refusedServices, port.endpoints.isEmpty ? .goto("refuse") : .drop)
         }
         guard !endpoints.isEmpty else { return (elements, nil) }

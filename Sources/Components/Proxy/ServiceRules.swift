@@ -9,17 +9,17 @@ struct ServiceRules: Hashable, Sendable {
     private static let masqueradeMark = "0x4000"
     private static let masquerading = "meta mark set meta mark | \(Self.masqueradeMark)"
 
-    /// The table's name: one a cluster.
+    /// The table's name. Each cluster has its own table.
     var tableName: String
-    /// The addresses of all pods, one range for each family that is served: who connects from elsewhere is
-    /// masqueraded, so that answers come back this way.
+    /// The addresses of all pods, one range for each family that is served. Connections from other addresses are
+    /// masqueraded, so that replies return through this node.
     var podRanges: [CIDR]
-    /// The addresses of the node's own pods, whose connections to the world beyond leave with the node's address.
+    /// The addresses of the node's own pods. Their connections that leave the cluster are masqueraded.
     var nodePodRanges: [CIDR] = []
     /// The families whose packets the bridge between the node's pods does not pass to nftables.
     ///
-    /// Then a pod would answer its neighbour directly, with an address the neighbour never asked; so connections
-    /// between neighbours through a service are masqueraded.
+    /// A pod would then reply to its neighbour directly, from an address that the neighbour never connected to. So
+    /// connections between neighbours through a Service are masqueraded.
     var unfilteredFamilies: Set<IPFamily> = []
 
     var families: [IPFamily] { self.podRanges.map(\.family) }
@@ -62,8 +62,8 @@ struct ServiceRules: Hashable, Sendable {
     ///   - local: the rules that lead to a local one; nil for `externalTrafficPolicy: Cluster`.
     private func externalRules(in family: IPFamily, any: String, local: [String]?) -> [String] {
         guard let local else { return [Self.masquerading, any] }
-        // The local policy, which keeps the source address, is for those outside: pods and the node itself reach all
-        // endpoints.
+        // The local policy, which keeps the source address, applies only to external clients. Pods and the node itself
+        // reach all endpoints.
         return [
             "\(family.nftHeader) saddr \(self.podRange(of: family)) \(any)",
             "fib saddr type local \(Self.masquerading) \(any)",
@@ -72,12 +72,13 @@ struct ServiceRules: Hashable, Sendable {
 
     // MARK: Chains of one service
 
-    /// The chains and sets that a Service's ports need for themselves: only source ranges and affinity take any.
+    /// Returns the chains and sets that belong to a Service's ports. Only source ranges and session affinity need any.
     func ownParts(of ports: [ServicePort]) -> NftTable {
         var table = NftTable(name: self.tableName)
         for port in ports {
             if !port.guardedAddresses.isEmpty {
-                // A node that has such an address itself connects to it from there.
+                // The guarded addresses are admitted too, because a node that holds one connects to it from that
+                // address.
                 let sources = port.sourceRanges.map(\.masked.description) + port.guardedAddresses.map(\.description)
                 let rules = sources.map { "\(port.family.nftHeader) saddr \($0) accept" }
                 table.chains["from-\(port.place)"] = .init(rules: rules + ["drop"])
@@ -87,7 +88,7 @@ struct ServiceRules: Hashable, Sendable {
         return table
     }
 
-    /// Each endpoint has a chain and a set of the clients that keep to it, whatever becomes of the others.
+    /// Adds session affinity. Each endpoint has a chain and a set of its clients, independent of the other endpoints.
     private func addAffinity(of port: ServicePort, seconds: Int32, to table: inout NftTable) {
         let (header, place) = (port.family.nftHeader, port.place)
         func keeper(_ endpoint: ServicePort.Endpoint) -> String {
@@ -104,7 +105,7 @@ struct ServiceRules: Hashable, Sendable {
             let (name, target) = (keeper(endpoint), "\(endpoint.address.description.asURLHost):\(endpoint.port)")
             table.collections[name] = .init(dynamicSetOf: port.family.nftAddressType)
             table.chains[name] = .init(rules: [
-                // A rule of its own: when the set is full, the connection is sent on all the same.
+                // This is a separate rule, so that the connection is still forwarded when the set is full.
                 "update @\(name) { \(header) saddr timeout \(seconds)s }",
                 "meta l4proto \(port.transport.rawValue) dnat \(header) to \(target)",
             ])
@@ -126,7 +127,7 @@ struct ServiceRules: Hashable, Sendable {
         self.families.map { "\($0.nftHeader) daddr . meta l4proto . th dport vmap @\(map.name(in: $0))" }
     }
 
-    /// IPv6 has no `route_localnet`: a connection to ::1 that was sent on would hang.
+    /// Returns the node port lookups. ::1 is excluded: IPv6 has no `route_localnet`, so the connection would hang.
     private func nodeLookup(in map: ServiceCollection) -> [String] {
         self.families.map {
             ($0 == .ipv4 ? "meta nfproto ipv4" : "ip6 daddr != ::1")
@@ -175,7 +176,7 @@ struct ServiceRules: Hashable, Sendable {
             "prerouting": chain("nat hook prerouting priority dstnat", translation),
             "output": chain("nat hook output priority -100", translation),
             "postrouting": chain("nat hook postrouting priority srcnat", self.masqueradeRules),
-            // Before the destination is another.
+            // These run before DNAT changes the destination.
             "guard-prerouting": chain("filter hook prerouting priority dstnat - 10", admission),
             "guard-output": chain("filter hook output priority -110", admission),
             // A reset is not subject to the rate limit of ICMP.

@@ -8,7 +8,7 @@ struct ServiceTable {
     private static let proxyNameLabel = "service.kubernetes.io/service-proxy-name"
     /// The default session affinity timeout.
     private static let affinitySeconds: Int32 = 10_800
-    /// The most table entries for one Service.
+    /// The limit on the table entries of one Service.
     static let entriesMax = 2_000_000
 
     var nodeName: String
@@ -29,7 +29,7 @@ struct ServiceTable {
         let spec = service.spec
         guard spec.type != "ExternalName", service.metadata.labels[Self.proxyNameLabel] == nil else { return [] }
         return IPFamily.allCases.flatMap { family -> [ServicePort] in
-            // An IPv4-mapped address is none that the API server gave out.
+            // An IPv4-mapped address is ignored, because the API server never allocates one.
             let texts = (spec.clusterIPs.isEmpty ? [spec.clusterIP] : spec.clusterIPs)
                 .filter { $0.utf8.contains(UInt8(ascii: ":")) == (family == .ipv6) }
             guard let address = Self.addresses(texts, of: family).first else { return [] }
@@ -56,7 +56,7 @@ struct ServiceTable {
                 nodePort: port.nodePort > 0 ? UInt16(exactly: port.nodePort) : nil,
                 endpoints: self.endpoints(of: port.name, transport: transport, family: family, slices: slices)
             )
-            // A balancer that is a proxy itself wants the connections that the node makes to it.
+            // With `ipMode: Proxy`, the node's own connections must reach the load balancer too.
             let balancerAddresses = service.ingressPoints(of: port).filter { $0.ipMode != "Proxy" }.map(\.ip)
             result.externalAddresses = Self.addresses(spec.externalIPs + balancerAddresses, of: family)
             result.sourceRanges = spec.loadBalancerSourceRanges.compactMap { CIDR($0.filter { !$0.isWhitespace }) }
@@ -75,7 +75,7 @@ struct ServiceTable {
         }
     }
 
-    /// The endpoints that are ready, and those that end but still serve; in order, each once.
+    /// Returns the ready endpoints and those that are terminating but still serving, sorted and without duplicates.
     private func endpoints(
         of portName: String,
         transport: ServicePort.TransportProtocol,
@@ -124,8 +124,8 @@ struct ServiceTable {
         return texts.compactMap { Self.address($0, of: family) }.filter { seen.insert($0).inserted }
     }
 
-    /// An address that other machines may reach: nothing else reaches the table, whatever the API holds. A rule towards
-    /// 127.0.0.0/8 would open to everybody what listens there for the node alone.
+    /// Parses an address, and accepts only global unicast ones whatever the API holds. A rule towards 127.0.0.0/8 would
+    /// expose the node's loopback services to everybody.
     private static func address(_ text: String, of family: IPFamily) -> IPAddress? {
         guard let address = IPAddress(text), address.family == family, address.isGlobalUnicast else { return nil }
         return address

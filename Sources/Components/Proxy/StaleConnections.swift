@@ -3,8 +3,9 @@ internal import Linux
 
 /// The UDP conntrack entries to delete after a change, so that clients reach a live endpoint.
 ///
-/// TCP clients notice that an endpoint is gone; UDP clients would go on sending to where the kernel remembers. Entries
-/// are compared with what is true now rather than with the change, so none is missed after a failure or a restart.
+/// TCP clients notice that an endpoint is gone, but UDP clients would keep sending to the endpoint in their conntrack
+/// entry. Entries are compared with the current state rather than with the change, so none is missed after a failure or
+/// a restart.
 struct StaleConnections {
     /// The frontends whose entries are examined.
     var frontends: Set<Frontend>
@@ -18,7 +19,7 @@ struct StaleConnections {
         return !Self.peers(of: old).isSubset(of: Self.peers(of: new))
     }
 
-    /// The UDP frontends of the table that stands in the kernel, whose Services may have gone while no proxy ran.
+    /// Returns the UDP frontends of the table in the kernel, whose Services may have been deleted while no proxy ran.
     static func frontends(in table: NftTable, families: [IPFamily]) throws(SyscallError) -> [Frontend] {
         var frontends: [Frontend] = []
         for family in families {

@@ -1,9 +1,9 @@
 internal import Synchronization
 
-/// Gives the tables of one process their turns at the kernel, first come, first served.
+/// Serializes the nftables transactions of this process, first come, first served.
 ///
-/// A `KernelTable` trusts what it reads back only if no stranger's transaction came between, and need not read back
-/// while there is none. So the generations that this process has made are noted here.
+/// A `KernelTable` trusts what it reads back only if no other process's transaction came in between, and need not read
+/// back while there is none. So the ruleset generations that this process has produced are recorded here.
 actor TransactionQueue {
     static let shared = TransactionQueue()
 

@@ -2,8 +2,8 @@ internal import NIOPosix
 
 /// Runs calls that block (mounts, plugins, unpacking) on threads of their own, off the cooperative pool.
 enum BlockingWork {
-    /// Threads that work of one kind shares, so that it can use up no other's. Pods are made in parallel, and most of
-    /// what blocks waits for other processes.
+    /// A thread pool for one kind of work, so that it cannot exhaust the threads of another kind. Pods are created in
+    /// parallel, and most blocking calls wait for other processes.
     struct Pool: Sendable {
         fileprivate let threads: NIOThreadPool
 
@@ -13,13 +13,13 @@ enum BlockingWork {
         }
 
         static let common = Pool(threads: 16)
-        /// For CNI plugins: programs of others, which may hang for a minute.
+        /// The pool for CNI plugins, which are third-party programs and may hang for a minute.
         static let plugins = Pool(threads: 16)
-        /// For layers that are unpacked while they come: each waits for its download, which writes on other threads.
+        /// The pool that unpacks layers during their download. Each waits for its download, which uses other threads.
         static let arrivals = Pool(threads: 8)
     }
 
-    /// The result of the body, which runs on another thread; cancelling does not stop it.
+    /// Runs `body` on a thread of the pool and returns its result. Cancellation does not stop it.
     static func run<Result: Sendable>(
         _ pool: Pool = .common,
         _ body: @escaping @Sendable () throws -> Result

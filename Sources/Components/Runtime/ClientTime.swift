@@ -1,7 +1,7 @@
 internal import Wire
 
 extension Google.Timestamp {
-    /// Since the Unix epoch; a moment that 64 bits cannot hold, such as a time that was never set, is 0.
+    /// Nanoseconds since the Unix epoch; 0 for a time that does not fit in 64 bits, such as one that was never set.
     var nanoseconds: Int64 {
         let (whole, overflow) = self.seconds.multipliedReportingOverflow(by: 1_000_000_000)
         let (sum, sumOverflow) = whole.addingReportingOverflow(Int64(self.nanos))

@@ -2,8 +2,8 @@ internal import Core
 internal import Synchronization
 internal import Wire
 
-/// Hands container events to all who listen. A listener that does not keep up loses the oldest: it compares with a list
-/// now and then anyway.
+/// Broadcasts container events to all listeners. A listener that falls behind loses the oldest events, which is safe
+/// because it also relists periodically.
 final class EventHub: Sendable {
     private static let backlogMax = 1024
 
@@ -37,9 +37,8 @@ final class EventHub: Sendable {
         return stream
     }
 
-    /// Tells those who listen what has happened to a container, or to a sandbox, which is then its own.
-    /// - Parameter record: the sandbox as it was, where it is gone: a kubelet that is not told whose it was looks at
-    ///   every pod.
+    /// Publishes an event about a container or a sandbox. For a sandbox, `id` and `sandboxID` are the same.
+    /// - Parameter record: the last record of a removed sandbox. Without it, the kubelet would relist every pod.
     func publish(
         _ type: CRI.ContainerEventType,
         of id: String,

@@ -4,7 +4,7 @@ internal import Linux
 /// The documents that the runtime reads and writes as JSON: image parts, OCI configurations, CNI configurations and its
 /// own records.
 enum JSONFile {
-    /// A value from its JSON; what is not JSON of it is `corrupt`.
+    /// Decodes a value from JSON; throws `corrupt` if that fails.
     static func decode<Value: Decodable>(_ type: Value.Type, from bytes: [UInt8], _ what: String) throws -> Value {
         do {
             return try JSONDecoder().decode(type, from: Data(bytes))

@@ -1,7 +1,7 @@
 package import Linux
 
 extension RuntimeConfiguration {
-    /// The programs that pods need and that are not here, each with what brings it.
+    /// Returns a message for each missing program that pods need, saying how to install it.
     package func missingPrograms(_ cgroups: CgroupLayout) -> [String] {
         var missing: [String] = []
         if (try? self.findOCIRuntime(cgroups)) == nil {
@@ -20,7 +20,7 @@ extension RuntimeConfiguration {
                     + "(Debian: containernetworking-plugins)"
             )
         }
-        // The plugin for host ports calls it.
+        // The CNI portmap plugin calls iptables.
         if (try? Self.find(["iptables"], "program")) == nil {
             missing.append("iptables is not installed (Debian: iptables)")
         }

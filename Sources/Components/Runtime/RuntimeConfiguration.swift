@@ -25,7 +25,7 @@ package struct RuntimeConfiguration: Sendable {
     /// The directory that configures registry mirrors, laid out as containerd's `certs.d`; no mirrors if it does not
     /// exist.
     package var registryConfigPath: String
-    /// Told of the sandboxes' addresses.
+    /// The observer that is notified of the sandboxes' addresses.
     package var networkObserver: (any PodNetworkObserver)?
 
     package init(

@@ -1,8 +1,8 @@
 internal import Core
 internal import Logging
 
-/// The runtime's parts, put together; each knows only parts that are made before it. Requests come from `CRIService`,
-/// which knows the wire.
+/// All parts of the runtime. Each depends only on parts that are created before it. Requests come from `CRIService`,
+/// which handles the wire protocol.
 final class RuntimeEngine: Sendable {
     let context: RuntimeContext
     let records: RecordStore

@@ -5,7 +5,7 @@ package struct RuntimeError: Error, Sendable, CustomStringConvertible {
     /// The kind of failure; each maps to one gRPC status code.
     package enum Code: String, Sendable, CaseIterable {
         case invalidArgument, notFound, alreadyExists, failedPrecondition, unimplemented, unavailable, deadlineExceeded
-        /// Something else changed what this stood on; it can be tried again.
+        /// A concurrent change removed something that the operation relied on. It can be retried.
         case aborted
         /// A disk is full.
         case exhausted
@@ -31,7 +31,7 @@ package struct RuntimeError: Error, Sendable, CustomStringConvertible {
 }
 
 extension RuntimeError: GRPCStatusConvertible {
-    /// As the CRI client sees it.
+    /// The gRPC status that the CRI client gets.
     package var grpcStatus: GRPCStatus {
         let code: GRPCCode =
             switch self.code {

@@ -3,8 +3,8 @@ internal import Linux
 internal import Synchronization
 internal import Wire
 
-/// The OCI runtimes that pods can run with, by the name that a RuntimeClass gives: the usual one, also without a name,
-/// and those of the configuration. State: `Mutex`.
+/// The OCI runtimes that pods can use, by RuntimeClass handler name: the default one (also under the empty name) and
+/// the configured ones. State: `Mutex`.
 final class RuntimeHandlers: Sendable {
     private static let usualName = "martlet"
 
@@ -18,22 +18,22 @@ final class RuntimeHandlers: Sendable {
 
     var names: [String] { self.programs.keys.sorted() }
 
-    /// The program of a handler. One that the configuration has lost since is run as the usual one.
+    /// Returns a handler's program. A handler that was removed from the configuration falls back to the default.
     func program(_ name: String) -> String { self.programs[name] ?? self.programs[""] ?? "" }
 
-    /// As CRI's status tells them. Blocks when first asked.
+    /// Returns the handlers and their features for the CRI status. The first call blocks.
     func status() -> [CRI.RuntimeHandler] {
         self.features.withLock { known in
             if let known { return known }
             let release = Self.kernelRelease
-            // From 5.12 on the kernel can make mounts read-only together with all below them.
+            // Recursive read-only mounts need Linux 5.12.
             let able = release >= (5, 12) ? Set(self.programs.values).filter(Self.hasRecursiveReadOnly) : []
             let found = self.names.map { name in
                 CRI.RuntimeHandler {
                     $0.name = name
                     $0.features = CRI.RuntimeHandlerFeatures {
                         $0.recursiveReadOnlyMounts = able.contains(self.program(name))
-                        // From 6.3 on volumes in memory can have other owners in a user namespace, too.
+                        // User namespaces need Linux 6.3, which added ID-mapped mounts of tmpfs volumes.
                         $0.userNamespaces = release >= (6, 3)
                     }
                 }

@@ -1,20 +1,20 @@
 internal import Linux
 
 extension RuntimePaths {
-    /// Makes the directories of what runs, which nobody but root may enter: the set-user-id programs of images would
-    /// make root of any user who reaches them. What an earlier version left open is closed.
+    /// Creates the state directories so that only root may enter them, because images' setuid programs would give root
+    /// to any user who reaches them. Also restricts directories that an earlier version left open.
     func restrict() throws {
         for path in [self.sandboxes, self.networkNamespaces, self.sockets, self.ociState] {
             try Files.makeRestricted(path)
         }
-        // The processes of a pod with a user namespace come this way to their root directory (`makeBundle`).
+        // Processes in a user namespace must traverse this directory to reach their root (`makeBundle`).
         try Files.makeRestricted(self.bundles, mode: 0o711)
-        // Whoever runs by now has its root, and needs no way there any more.
+        // Running containers have already entered their root, and no longer need access.
         for id in try Files.names(in: self.bundles) { try Files.setMode(self.bundle(id), 0o700) }
     }
 
-    /// Makes a container's bundle with its root directory; returns the latter.
-    /// - Parameter users: the ids of its pod's user namespace, whose root has to get to the directory.
+    /// Creates a container's bundle and its root directory, and returns the root directory.
+    /// - Parameter users: the ID mappings of the pod's user namespace, whose root user must reach the directory.
     func makeBundle(_ id: String, users: IdentityMap?) throws -> String {
         let (bundle, root) = (self.bundle(id), self.bundle(id) + "/rootfs")
         try Files.makeRestricted(bundle)

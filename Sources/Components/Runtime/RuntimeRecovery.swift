@@ -3,7 +3,7 @@ internal import Linux
 internal import Logging
 internal import Wire
 
-/// Recovery after a restart, a failed operation or a full disk: brings the records and the host together again.
+/// Reconciles the records with the host after a restart, a failed operation or a full disk.
 struct RuntimeRecovery: Sendable {
     let context: RuntimeContext
     let records: RecordStore
@@ -20,8 +20,8 @@ struct RuntimeRecovery: Sendable {
     /// The interval for cleaning up the leftovers of failed operations.
     private static let cleaningInterval = Duration.seconds(3600)
 
-    /// Brings the records and the host together after a start: what was half-made is undone, what runs is watched
-    /// again, what has ended meanwhile is recorded.
+    /// Recovers at startup: removes what is incomplete, watches running containers again, and records the exits that
+    /// happened in the meantime.
     func recover() async {
         do {
             if self.context.host.hasAppArmor { try await BlockingWork.run { try AppArmorDefault.load() } }
@@ -33,7 +33,7 @@ struct RuntimeRecovery: Sendable {
         }
         await self.removeRemains()
         for record in self.records.sandboxes.all where record.isReady && !self.namespaces.isPinned(record) {
-            // The machine was started anew.
+            // The machine was rebooted.
             self.records.sandboxes.note(record.id) { $0.isReady = false }
         }
         await self.takeUpAll()
@@ -42,8 +42,8 @@ struct RuntimeRecovery: Sendable {
 
     // MARK: what ran before
 
-    /// Goes on with all that ran before. Shims that are slow, on a busy machine or one that was suspended, may take any
-    /// time: the start waits a moment for them, and goes on without them.
+    /// Resumes watching the shims and containers of an earlier run. On a busy or suspended machine a shim may take any
+    /// time to answer, so startup waits only for `recoveryTimeout`.
     private func takeUpAll() async {
         let (answers, door) = AsyncStream<Void>.makeStream()
         // Unstructured on purpose: it outlives the wait.
@@ -66,9 +66,10 @@ struct RuntimeRecovery: Sendable {
         }
     }
 
-    /// Goes on with a container from an earlier run, or records that it has not survived.
+    /// Resumes watching a container of an earlier run, or records that it was lost.
     private func takeUp(_ record: ContainerRecord) async {
-        // In its turn: it may have been started without our having written it down, and must not be once more.
+        // This is serialized with other operations: the container may have started without that being recorded, and
+        // must not be started again.
         let state = try? await self.operations.run(record.id) {
             let state = await self.tasks.status(of: record.id)
             if record.state == .created, state == .running {
@@ -88,7 +89,7 @@ struct RuntimeRecovery: Sendable {
 
     // MARK: what failures have left
 
-    /// Writes what has happened while the disk was full as soon as there is room again. Runs until cancelled.
+    /// Writes the records that a full disk kept from being written, as soon as there is space. Runs until cancelled.
     func keepRecords() async throws {
         var isFull = false
         while true {
@@ -108,16 +109,16 @@ struct RuntimeRecovery: Sendable {
         }
     }
 
-    /// Takes back what could not be when it failed, such as the network of a pod whose plugin was missing. Runs until
+    /// Periodically retries failed rollbacks, such as that of a pod's network whose CNI plugin was missing. Runs until
     /// cancelled.
     func keepClean() async {
         while (try? await self.context.clock.sleep(for: Self.cleaningInterval)) != nil { await self.removeRemains() }
     }
 
-    /// Removes sandboxes and containers that are half-made and nobody's, what those that have ended need no more, and
-    /// what was left of images.
+    /// Removes incomplete sandboxes, incomplete and orphaned containers, the tasks of exited containers, and the
+    /// leftovers of image pulls.
     private func removeRemains() async {
-        // Until it is written how a container ended, its shim must be there to tell the next start.
+        // Until an exit is written to disk, the shim must keep the task so that a restarted runtime can learn of it.
         let isWritten = (try? await BlockingWork.run { try self.records.catchUp() }) != nil
         for id in self.records.containers.all.map(\.id) {
             try? await self.operations.run(id) {
@@ -140,7 +141,7 @@ struct RuntimeRecovery: Sendable {
         }
     }
 
-    /// Directories without a record are what a crash left between making the one and the other.
+    /// Removes directories that have no record. A crash between creating the two leaves them behind.
     private func removeOrphans() async {
         for id in (try? Files.names(in: self.context.paths.bundles)) ?? [] where self.records.containers[id] == nil {
             try? self.tasks.removeBundle(id)

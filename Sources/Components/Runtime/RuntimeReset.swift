@@ -3,21 +3,21 @@ package import Logging
 
 /// Removes every trace of a runtime: `martlet reset`.
 package enum RuntimeReset {
-    /// Ends all pods of a runtime that no longer runs, and removes its mounts, namespaces, links, addresses, control
-    /// groups and files. `keepsFiles` leaves the files to the caller. Nothing there is no error.
+    /// Removes all pods of a stopped runtime, and its mounts, namespaces, links, addresses, cgroups and files.
+    /// `keepsFiles` leaves the files to the caller. It is not an error if there is nothing to remove.
     package static func run(_ configuration: RuntimeConfiguration, keepsFiles: Bool = false, logger: Logger)
         async throws
     {
         let paths = RuntimePaths(configuration)
         if Files.exists(paths.sandboxRecords) {
             let engine = try RuntimeEngine(configuration, logger: logger)
-            // Containers that run are waited for, so somebody has to see them end.
+            // Removal waits for running containers to exit, so their exits must be watched.
             await engine.recovery.recover()
             for sandbox in engine.records.sandboxes.all {
                 do {
                     try await engine.sandboxes.removeSandbox(sandbox.id)
                 } catch {
-                    // A pod whose parts are broken is taken apart without its runtime's help.
+                    // A broken pod is torn down step by step, ignoring errors.
                     for container in engine.records.containers(ofSandbox: sandbox.id) {
                         try? await engine.tasks.forget(container: container.id)
                     }

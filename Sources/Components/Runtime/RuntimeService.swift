@@ -20,10 +20,10 @@ package final class RuntimeService: Sendable {
         self.engine = try RuntimeEngine(configuration, clock: clock, logger: logger)
     }
 
-    /// The images, for whoever shares the process.
+    /// The image store, for other components in the same process.
     package var images: ImageStore { self.engine.images }
 
-    /// Takes up what an earlier run left, then serves until cancelled. Pods go on running after that.
+    /// Recovers the state of an earlier run, then serves until cancelled. Pods keep running after that.
     package func run() async throws {
         let lock = try Descriptor(path: self.configuration.state + "/runtime.lock", [.readWrite, .create])
         guard try lock.lock() else {
@@ -32,7 +32,7 @@ package final class RuntimeService: Sendable {
         await self.engine.recovery.recover()
         self.engine.networks.announceRecovered()
         try Files.makeDirectories(Files.parent(self.configuration.address))
-        // Held by the lock, a socket that is there has no listener.
+        // This process holds the lock, so an existing socket is stale.
         try Files.remove(self.configuration.address)
         let streaming = try StreamingServer(engine: self.engine, logger: self.logger)
         try await streaming.bind()

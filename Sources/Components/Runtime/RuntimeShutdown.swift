@@ -32,7 +32,7 @@ package enum RuntimeShutdown {
     private static func stop(_ sandbox: String, in engine: RuntimeEngine) async throws {
         try await withThrowingDiscardingTaskGroup { group in
             for container in engine.records.containers(ofSandbox: sandbox) {
-                // One that never ran must not count as failed.
+                // A container that never started is removed, so that it does not count as failed.
                 guard container.state != .created else {
                     group.addTask { try await engine.containers.removeContainer(container.id) }
                     continue

@@ -6,7 +6,7 @@ actor SerialOperations {
     private var tails: [String: Task<Void, Never>] = [:]
     private var counts: [String: Int] = [:]
 
-    /// The result of the body, which begins when all earlier ones for the key are done.
+    /// Runs `body` after all earlier operations for the key have finished, and returns its result.
     func run<Result: Sendable>(
         _ key: String,
         _ body: @escaping @Sendable () async throws -> Result

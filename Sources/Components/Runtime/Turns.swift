@@ -1,9 +1,9 @@
-/// Lets one caller at a time work on the same thing. The others wait and then see whether it is still to be done, so
-/// that what many want at once is made once.
+/// A lock for each key. Waiters check afterwards whether the work is still needed, so that work that many callers want
+/// at once is done only once.
 actor Turns {
     private var waiting: [String: [CheckedContinuation<Void, Never>]] = [:]
 
-    /// Runs the body when nobody else's is at work on the key. Throws when the caller is cancelled before.
+    /// Runs `body` while holding the lock for `key`. Throws if the caller is cancelled before `body` starts.
     func run<Result: Sendable>(_ key: String, _ body: @Sendable () async throws -> Result) async throws -> Result {
         while self.waiting[key] != nil {
             await withCheckedContinuation { self.waiting[key, default: []].append($0) }

@@ -6,13 +6,13 @@ package import Logging
 internal import Synchronization
 internal import Wire
 
-/// Gives pods their nodes: what kube-scheduler is.
+/// The equivalent of kube-scheduler: assigns pods to nodes.
 ///
 /// State: `Mutex`. One task decides, one pod after the other; bindings are written in tasks of their own.
 package final class Scheduler: Sendable {
     /// The scheduler's configuration.
     package struct Configuration: Sendable {
-        /// Reaches the API server.
+        /// The client of the API server.
         package var client: KubernetesClient
         /// Profiles and extenders.
         package var settings = SchedulerSettings()
@@ -20,7 +20,7 @@ package final class Scheduler: Sendable {
         package var leaderElectionIdentity: String?
         /// The time source.
         package var clock: any WallClock
-        /// Chooses between nodes that are equally good.
+        /// The random seed for choosing between equally good nodes.
         package var seed: UInt64
         /// The logger for failures.
         package var logger: Logger
@@ -39,12 +39,12 @@ package final class Scheduler: Sendable {
         }
     }
 
-    /// Steps under way at a time: enough bindings for the store to commit many with one sync.
+    /// The maximum number of concurrent steps: enough bindings for the store to commit many with one sync.
     private static let stepsMax = 128
 
     private let configuration: Configuration
     private let informers: SharedInformers
-    /// By the names of the profiles, under which events are reported.
+    /// The event recorders by profile name, under which events are reported.
     private let recorders: [String: EventRecorder]
     private let wakeup = WakeupSignal()
     private let machine: Mutex<SchedulerMachine>
@@ -97,7 +97,7 @@ package final class Scheduler: Sendable {
     private func observePodsAndNodes() {
         let unfinished = "status.phase!=Succeeded,status.phase!=Failed"
         let pods = InformerScope(CoreV1.Pod.resource, fieldSelector: unfinished)
-        // Such an extender is sent the victims whole.
+        // Such an extender is sent the complete victim pods.
         if !self.configuration.settings.extenders.contains(where: { !$0.preemptVerb.isEmpty && !$0.isNodeCacheCapable })
         {
             self.informers.transform(pods) { CoreV1.Pod(underlying: $0).trimmedIfBound.underlying }
@@ -152,7 +152,7 @@ package final class Scheduler: Sendable {
     }
 
     private func observeSelectors() {
-        /// Most changes of these objects leave the part that `read` gives as it is.
+        /// Observes the part of a resource's objects that `read` returns, and ignores changes that leave it as it is.
         func observe<Object: TypedMessage, Part: Equatable & Sendable>(
             _ resource: GroupVersionResource,
             reading read: @escaping @Sendable (Object) -> Part?,
@@ -329,7 +329,8 @@ package final class Scheduler: Sendable {
         }
     }
 
-    /// Ends the pods that are in another's way. False when that failed, so that the next attempt has to see.
+    /// Deletes the victims and clears outdone nominations. Returns false on failure, which leaves it to the next
+    /// attempt.
     private func preempt(_ candidate: PreemptionCandidate, for pod: ScheduledPod, outdone: [CoreV1.Pod]) async -> Bool {
         do {
             for victim in candidate.victims { try await self.end(victim, for: pod, on: candidate.node) }
@@ -380,7 +381,7 @@ package final class Scheduler: Sendable {
     }
 
     /// Tells the pod's owner why it waits: as an event, and in its status when the reason has changed.
-    /// - Parameter nominatedNode: where room is being made for it, empty where nowhere any more; nil: as before.
+    /// - Parameter nominatedNode: the pod's nominated node; empty clears it, and nil leaves it unchanged.
     private func report(
         _ pod: ScheduledPod,
         reason: String = "Unschedulable",

@@ -11,21 +11,21 @@ internal import Wire
 struct SchedulerMachine: ~Copyable {
     /// The result of one poll of the machine.
     enum Step: Sendable {
-        /// Answered by the pod's change, or by `bindingFailed`.
+        /// Binds the pod. The result arrives as a change of the pod, or through `bindingFailed`.
         case bind(ScheduledPod, node: String)
-        /// Answered by the changes of claims and volumes, or by `volumeWritesFailed`.
+        /// Binds the pod's volumes. The result arrives as changes of PVCs and PVs, or through `volumeWritesFailed`.
         case bindVolumes(ScheduledPod, [ClaimPlan.Write])
-        /// Answered by `didReserveClaims`.
+        /// Reserves the pod's ResourceClaims. The result arrives through `didReserveClaims`.
         case reserveClaims(ScheduledPod, node: String, [ClaimReservation])
-        /// Answered by the claim's change.
+        /// Deallocates a ResourceClaim. The result arrives as a change of the claim.
         case deallocate(ResourceV1beta1.ResourceClaim)
-        /// Answered by `extendersAnswered`.
+        /// Calls the extenders about the nodes. The result arrives through `extendersAnswered`.
         case consultExtenders(ScheduledPod, nodes: [CoreV1.Node])
-        /// Answered by `extendersVetted`.
+        /// Has the extenders review a preemption. The result arrives through `extendersVetted`.
         case vetPreemption(ScheduledPod, SchedulingCycle.Diagnosis)
-        /// The pod is in flight until `didPreempt` or `preemptionFailed`.
+        /// Preempts the victims. The pod is in flight until `didPreempt` or `preemptionFailed`.
         case preempt(ScheduledPod, PreemptionCandidate, outdone: [CoreV1.Pod], SchedulingCycle.Diagnosis)
-        /// `withdrawsNomination`: the pod counts on no node any more.
+        /// Reports that the pod is unschedulable. With `withdrawsNomination`, its nominated node is cleared.
         case report(ScheduledPod, message: String, withdrawsNomination: Bool)
         case reportError(ScheduledPod, message: String)
         case wait(until: Instant)
@@ -36,7 +36,8 @@ struct SchedulerMachine: ~Copyable {
     private let cluster = ClusterState()
     private var queue: SchedulingQueue
     private var preBindings = PreBindings()
-    /// Extenders see one pod at a time, as they do with kube-scheduler; the first is with them. Others go on meanwhile.
+    /// The pods that wait for the extenders, which see one pod at a time, as with kube-scheduler. The first is being
+    /// processed; other pods are scheduled meanwhile.
     private var extenderLine: Deque<ScheduledPod> = []
     /// Steps that inputs have led to.
     private var due: Deque<Step> = []
@@ -74,7 +75,7 @@ struct SchedulerMachine: ~Copyable {
         {
             return
         }
-        // An assumed pod stays in flight there.
+        // An assumed pod stays in flight in the queue.
         self.queue.set(pod, now: now)
     }
 
@@ -106,7 +107,7 @@ struct SchedulerMachine: ~Copyable {
             return self.wake(.topology)
         }
         self.cluster.set(new)
-        // Heartbeats, which are most changes of nodes, help nobody.
+        // Most node changes are heartbeats, which make no pod schedulable.
         let isSame =
             old.map { old in
                 old.spec == new.spec && old.metadata.labels == new.metadata.labels
@@ -134,7 +135,7 @@ struct SchedulerMachine: ~Copyable {
         self.cluster.budgets[key] = budget
     }
 
-    /// Room that was kept for the pod elsewhere is free again.
+    /// Nominates a pod to a node, which frees the room that was kept for it on another node.
     private mutating func nominate(_ pod: ScheduledPod, to node: String) {
         let former = self.cluster.nomination(of: pod.key)
         self.cluster.nominate(pod, to: node)
@@ -151,7 +152,7 @@ struct SchedulerMachine: ~Copyable {
 
     // MARK: Decisions
 
-    /// The next thing to do; decides about pods that are due until there is one.
+    /// Returns the next step, scheduling the pods that are due until there is one.
     mutating func step(now: Instant) -> Step {
         while let entry = self.preBindings.first, entry.deadline <= now {
             self.failPreBinding(entry, reason: "context deadline exceeded", now: now)
@@ -214,7 +215,7 @@ struct SchedulerMachine: ~Copyable {
         if self.cluster.hasNominations { self.nominate(pod, to: name) }
         self.cluster.place(pod, on: name, isAssumed: true)
         guard !plans.isEmpty else { return self.bind(pod, to: name) }
-        // A clone or a restored snapshot may come to lie where its source is, which the other volumes then follow.
+        // A clone or restored snapshot may end up on its source's node, and the other volumes must then follow it.
         let copies = plans.filter { $0.volume == nil && $0.claim.spec.dataSource != nil }
         let isPartial = !copies.isEmpty && copies.count < plans.count
         if isPartial { plans = copies }
@@ -239,11 +240,11 @@ struct SchedulerMachine: ~Copyable {
 
     // MARK: Extenders
 
-    /// Goes through the line up to the first pod that has nodes to ask about.
+    /// Advances the extender queue to the first pod that has feasible nodes to ask about.
     private mutating func consultExtenders(now: Instant) {
         while let first = self.extenderLine.first {
             if let pod = self.queued(first) {
-                // They may refuse the nominated node, and must then have seen the others.
+                // The extenders may reject the nominated node, so they must also see the other nodes.
                 let cycle = self.cycle(for: pod)
                 let found = GuardedWork(scheduling: pod.pod.underlying).run {
                     cycle.feasibleNominated() + cycle.search()
@@ -368,7 +369,7 @@ struct SchedulerMachine: ~Copyable {
         self.wake(.podGone(assumed))
     }
 
-    /// The victims are being deleted, and the pod waits for their end.
+    /// Records that the victims are being deleted; the pod waits until they are gone.
     mutating func didPreempt(for pod: ScheduledPod, plugins: Set<SchedulerPlugin>, now: Instant) {
         if self.queued(pod) != nil { self.queue.unschedulable(pod.key, plugins: plugins, now: now) }
     }

@@ -9,13 +9,13 @@ struct SchedulingCycle {
         case unschedulable(Diagnosis)
     }
 
-    /// The reasons why no node will do.
+    /// The reasons why no node is feasible.
     struct Diagnosis: Sendable {
-        /// Without what preemption says.
+        /// The reasons, without the result of preemption.
         var reasons: String
-        /// The filters that ruled nodes out, any of which may change its mind; none if anything may.
+        /// The filters that rejected nodes, whose events may help the pod; empty if any event may.
         var plugins: Set<SchedulerPlugin> = []
-        /// Nil if it was not tried.
+        /// The outcome of preemption; nil if it was not tried.
         var preemption: Preemption.Outcome?
         /// The verdict of DynamicResources' PostFilter; nil without its feature gate.
         var claimVerdict: String?
@@ -36,7 +36,7 @@ struct SchedulingCycle {
 
     let input: PluginInput
     private var filters: [(plugin: SchedulerPlugin, filter: any Filter)] = []
-    /// The reason why no node can do, from a plugin's PreFilter.
+    /// The reason why no node is feasible, from a plugin's PreFilter.
     private var problem: (plugin: SchedulerPlugin, rejection: Rejection)?
     /// The only nodes that need a look, if the pod names some.
     private var named: [NodeSlot]?
@@ -77,7 +77,7 @@ struct SchedulingCycle {
 
     // MARK: Filtering
 
-    /// The node where room was made for the pod, if there is one and it will do.
+    /// Returns the pod's nominated node, if it has one and that is feasible.
     func feasibleNominated() -> [NodeSlot] {
         guard self.cluster.hasNominations, let name = self.cluster.nomination(of: self.input.pod.key) else { return [] }
         var nodes = self.cluster.node(name).map { [$0.slot] } ?? []
@@ -110,7 +110,7 @@ struct SchedulingCycle {
         return min(count, max(Self.feasibleMin, count * percentage / 100))
     }
 
-    /// Pods that are nominated to a node count as present, but no pod may depend on them: a node has to do both ways.
+    /// Removes the infeasible nodes. A node must be feasible both with and without the pods nominated to it.
     func removeInfeasible(from nodes: inout [NodeSlot]) {
         if self.problem != nil { nodes = [] }
         for (_, filter) in self.filters where !nodes.isEmpty { filter.removeInfeasible(from: &nodes) }
@@ -199,7 +199,7 @@ struct SchedulingCycle {
         }
         var diagnosis = Diagnosis(reasons: reasons.message(nodeCount: order.count), plugins: plugins)
         if let problem {
-            // What is wrong with the pod itself is said once, not of each node.
+            // A problem with the pod itself is reported once, not for each node.
             let text = "0/\(order.count) nodes are available: \(problem.rejection.reasons.joined(separator: ", "))."
             diagnosis = Diagnosis(reasons: text, plugins: [problem.plugin])
         }
@@ -223,7 +223,7 @@ struct SchedulingCycle {
 /// The reasons for which nodes were ruled out, each with the number of those.
 struct ReasonHistogram {
     private var counts: [[String]: Int] = [:]
-    /// Nodes come in runs of the same reasons, which are not hashed for each.
+    /// The current run of nodes with the same reasons, which avoids hashing the reasons for each node.
     private var run: (reasons: [String], count: Int) = ([], 0)
 
     mutating func add(_ reasons: [String], times: Int = 1) {

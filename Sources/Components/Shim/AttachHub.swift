@@ -1,10 +1,10 @@
 internal import Linux
 
-/// Hands a container's output, as it comes, to those who connect to a socket: frames of one byte that names the stream
-/// (1 or 2), four of length (big-endian), and output. A reader that is behind holds up the container, as its terminal
-/// would; one that goes away does not.
+/// Streams a container's output to the clients of a socket. A frame is one byte that names the stream (1 or 2), a
+/// four-byte big-endian length, and the output. A slow client blocks the container, as its terminal would; a client
+/// that disconnects does not.
 final class AttachHub {
-    /// Bytes that wait for one reader before the container has to wait too.
+    /// The number of bytes that may be queued for one client before the container is blocked.
     private static let pendingBytesMax = 256 << 10
     private static let clientsMax = 64
 
@@ -21,14 +21,14 @@ final class AttachHub {
     private var listening: EventLoop.Token?
     private var clients: [Client] = []
     private var isFinished = false
-    /// Itself, while the last output is on its way to somebody.
+    /// A reference to itself, which keeps the hub alive until the last output has been sent.
     private var anchor: AttachHub?
     /// Called when no reader is too far behind any more.
     var didCatchUp: () -> Void = {}
     /// Called when the last output has left after `finish()`.
     var didEnd: () -> Void = {}
 
-    /// Listens at the path, where nobody else does: what a dead shim left there goes.
+    /// Listens at `path`, removing any socket that a dead shim left there.
     init(path: String, loop: EventLoop) throws(SyscallError) {
         try Files.remove(path)
         self.loop = loop
@@ -40,7 +40,7 @@ final class AttachHub {
     /// True if an attached client lags so far that backpressure is needed.
     var isBehind: Bool { self.clients.contains { $0.pending.count > Self.pendingBytesMax } }
 
-    /// Hands out a piece of output.
+    /// Sends a piece of output to all clients.
     func send(stream: UInt8, _ bytes: UnsafeRawBufferPointer) {
         guard !self.clients.isEmpty, !bytes.isEmpty else { return }
         let count = UInt32(bytes.count)
@@ -52,7 +52,7 @@ final class AttachHub {
         }
     }
 
-    /// No more output comes: closes each connection once all of it has left, whoever lets go of the hub meanwhile.
+    /// Ends the output. Each connection is closed once its data is sent, even if the hub's owner releases it before.
     func finish() {
         guard !self.isFinished else { return }
         self.isFinished = true
@@ -65,7 +65,7 @@ final class AttachHub {
 
     private func end() {
         guard self.anchor != nil else { return }
-        // Whoever called this may hold the hub by this reference alone.
+        // `anchor` may be the last reference to the hub.
         withExtendedLifetime(self) {
             self.anchor = nil
             self.didEnd()
@@ -85,7 +85,7 @@ final class AttachHub {
         }
         let client = Client(socket)
         self.clients.append(client)
-        // Nobody sends anything: what can be read is the end.
+        // Clients send nothing, so a readable socket means that the client has disconnected.
         client.token = self.loop.watch(socket, for: .reading) { [unowned self, unowned client] readiness in
             self.serve(client, readiness)
         }

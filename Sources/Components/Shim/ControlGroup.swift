@@ -1,7 +1,7 @@
 internal import Linux
 internal import Wire
 
-/// The control group of a container, as its first process told it: the process may be gone when the group is asked.
+/// A container's cgroup, read from its first process in advance because the process may be gone when it is needed.
 struct ControlGroup {
     /// `/proc/PID/cgroup`: `0::/path` is version 2, `8:pids:/path` version 1.
     private let lines: String
@@ -21,14 +21,14 @@ struct ControlGroup {
         return nil
     }
 
-    /// Calls with the group's path and the host's layout, which is read anew each time: this is asked seldom.
+    /// Calls `body` with the cgroup's path and the host's layout, which is reread each time because this is rare.
     private func read<Result>(_ body: (String, CgroupLayout) -> Result?) -> Result? {
         guard let mounts = try? LinuxSystemCalls().mountTable() else { return nil }
         let layout = CgroupLayout(mounts)
         return self.path(layout).flatMap { body($0, layout) }
     }
 
-    /// The processes in it.
+    /// The PIDs of the cgroup's processes.
     var processes: [Int32] {
         let text = self.read { path, layout in
             layout.directory(path, controller: "pids").flatMap { Files.line($0 + "/cgroup.procs") }
@@ -62,7 +62,7 @@ struct ControlGroup {
                 $0.totalPgFault = usage.pageFaults
                 $0.totalPgMajFault = usage.majorPageFaults
                 $0.usage.usage = usage.memoryBytes
-                // The kernel's word for no limit: the largest number of whole pages.
+                // The kernel represents "no limit" as the largest whole number of pages.
                 $0.usage.limit = usage.memoryLimit ?? 0x7fff_ffff_ffff_f000
                 $0.hierarchicalMemoryLimit = $0.usage.limit
             }

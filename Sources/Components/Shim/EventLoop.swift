@@ -33,7 +33,7 @@ final class EventLoop {
         return token
     }
 
-    /// Changes what a watch waits for; with nothing asked it rests.
+    /// Changes the events that a watch waits for. An empty set pauses the watch.
     func change(_ token: Token, to interest: Poller.Readiness) {
         guard let index = self.watches.firstIndex(where: { $0.token == token }) else { return }
         self.watches[index].interest = interest

@@ -11,7 +11,7 @@ struct LogEncoder {
     private let name: [UInt8]
     private var pending: [UInt8] = []
 
-    /// For the stream `stdout` or `stderr`.
+    /// Creates an encoder for the stream `stdout` or `stderr`.
     init(stream: StaticString) {
         self.name = stream.withUTF8Buffer(Array.init)
     }
@@ -42,7 +42,7 @@ struct LogEncoder {
         return line.last == carriageReturn ? line.dropLast() : line
     }
 
-    /// The stream is over: what is held back is a part of a line that never ends.
+    /// Flushes any buffered bytes at the end of the stream, as a partial line.
     mutating func finish(time: LogTime, to output: inout [UInt8]) {
         if !self.pending.isEmpty {
             self.entry(UnsafeRawBufferPointer(start: nil, count: 0)[...], isEnd: false, time: time, into: &output)

@@ -1,10 +1,10 @@
 internal import Linux
 
-/// The file that a container's output goes to, shared by its two streams.
+/// The log file of a container, shared by its two streams.
 ///
-/// The kubelet rotates a log by renaming it; so before each write the name is compared with what is open, and a file
-/// that has moved away is let go. Nothing has to tell the shim. On a full disk whole entries are lost: the container
-/// must neither stop nor wait for its log, and what follows must begin on a line of its own.
+/// The kubelet rotates a log by renaming it. So before each write the path is compared with the open file, and is
+/// reopened if the file has moved; the shim needs no notification. On a full disk whole entries are dropped, because
+/// the container must neither stop nor wait for its log, and the next entry must begin on a line of its own.
 final class LogFile {
     private let path: String
     private var file: Descriptor?

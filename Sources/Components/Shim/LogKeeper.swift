@@ -1,15 +1,15 @@
 internal import Linux
 
-/// Keeps the log of one container whose shim is another program, such as containerd's for runc: reads the named pipes
-/// that the shim fills, in a process of its own that outlives the runtime.
+/// Writes the log of one container that uses a foreign shim, such as containerd's for runc. It reads the named pipes
+/// that the shim writes to, in a process of its own that outlives the runtime.
 ///
-/// It ends when both pipes are over, which the shim lets them be at the container's end.
+/// It exits when both pipes are closed, which the shim does when the container exits.
 final class LogKeeper {
     private let loop = EventLoop()
     private let hub: AttachHub
     private let pumps: [LogPump]
 
-    /// Opens everything, then goes on in a child, so that the pipes have their reader when this returns.
+    /// Opens everything and then forks, so that the pipes have their reader when this returns.
     static func start(_ arguments: ShimArguments.Log) throws(TaskError) {
         do throws(SyscallError) {
             let keeper = try LogKeeper(arguments)

@@ -29,7 +29,7 @@ enum LogMessage {
             switch rest.popFirst() {
             case UInt8(ascii: "n"), UInt8(ascii: "r"), UInt8(ascii: "t"): text.append(UInt8(ascii: " "))
             case UInt8(ascii: "u"):
-                // Only control characters and the marks of HTML come this way; the number says as much.
+                // Only control and HTML characters are escaped this way, so the escape is kept as it is.
                 text.append(contentsOf: Array("\\u".utf8) + rest.prefix(4))
                 rest = rest.dropFirst(4)
             case let other?: text.append(other)

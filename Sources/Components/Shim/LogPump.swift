@@ -1,6 +1,6 @@
 internal import Linux
 
-/// Reads one output stream of a container, writes it to the log and hands it to those who are attached.
+/// Reads one output stream of a container, writes it to the log, and sends it to attached clients.
 final class LogPump {
     /// Stdout or stderr, by its file descriptor number.
     enum Stream: UInt8 {
@@ -46,7 +46,7 @@ final class LogPump {
         for _ in 0..<64 where self.isOpen && self.readOnce() {}
     }
 
-    /// Those who are attached have caught up: goes on reading.
+    /// Resumes reading after the attached clients have caught up.
     func resume() {
         if let token = self.token { self.loop.change(token, to: .reading) }
     }
@@ -81,7 +81,7 @@ final class LogPump {
                 }
                 return true
             } catch {
-                // EIO is how a terminal whose other side is closed says so.
+                // A terminal reports EIO when its other side is closed.
                 if !error.wouldBlock { self.close() }
                 return false
             }

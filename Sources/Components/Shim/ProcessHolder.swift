@@ -1,15 +1,15 @@
 internal import Linux
 
-/// The first process of a PID namespace that a pod's containers share: the namespace lives as long as it does. It
-/// collects orphans and can do nothing else.
+/// The first process of a PID namespace that a pod's containers share. The namespace lives as long as this process,
+/// which reaps orphans and can do nothing else.
 enum ProcessHolder {
-    /// The files in the pod's directory, where this is started: what holds the namespace, and the process's id.
+    /// The files in the working directory, which is the pod's: the one that pins the namespace, and the PID file.
     private static let handle = "pid"
     private static let record = "holder.pid"
     /// The holder's readiness message.
     private static let greeting = "ready"
 
-    /// Starts it. The caller waits for the greeting: standard output is closed after it.
+    /// Starts the holder. The caller waits for the greeting, after which stdout is closed.
     static func start(_ arguments: ShimArguments) throws(TaskError) {
         do throws(SyscallError) {
             guard let program = Files.linkTarget("/proc/self/exe") else {
@@ -34,14 +34,14 @@ enum ProcessHolder {
         }
     }
 
-    /// Joins the pod's namespaces for good, and starts the holder there: a PID namespace belongs to the user namespace
-    /// that it is made in, and only whoever owns it can mount `/proc`. The result is the exit status.
+    /// Joins the pod's namespaces permanently and starts the holder there, because a PID namespace belongs to the user
+    /// namespace that it is created in, and only its owner can mount `/proc`. Returns the exit status.
     private static func make(_ program: String, among others: String) -> Int32 {
         do throws(SyscallError) {
             for path in others.split(separator: ":") { try CurrentProcess.join(namespaceAt: String(path)) }
             try CurrentProcess.unshareProcesses()
             guard let pid = try CurrentProcess.fork() else {
-                // Containers see these words.
+                // Containers can see this command line.
                 try CurrentProcess.execute(sealed: program, arguments: ["held"])
             }
             try Files.write(Array("\(pid)".utf8), to: Self.record, mode: 0o600)
@@ -52,7 +52,7 @@ enum ProcessHolder {
         }
     }
 
-    /// Is it: runs until killed.
+    /// Acts as the holder: runs until killed.
     static func hold() throws(TaskError) -> Never {
         do throws(SyscallError) {
             CurrentProcess.leaveSession()

@@ -1,10 +1,10 @@
 internal import Linux
 
-/// The open streams of one process: what is handed to the OCI runtime, and what the shim keeps.
+/// The open streams of one process: the descriptors passed to the OCI runtime, and those that the shim keeps.
 ///
-/// A named pipe is given to the container as it is, so that its bytes never pass through the shim. The shim keeps a
-/// reading end of each output pipe: while the caller restarts, the container's writes then wait instead of failing, and
-/// since only writers delay the end of a pipe, the caller still sees it when the container is done.
+/// A named pipe is given to the container directly, so that its bytes never pass through the shim. The shim keeps a
+/// read end of each output pipe, so that the container's writes block instead of failing while the caller restarts.
+/// Only writers keep a pipe from ending, so the caller still sees EOF when the container is done.
 final class ProcessStreams {
     private let loop: EventLoop
     private let plan: StreamPlan
@@ -40,8 +40,8 @@ final class ProcessStreams {
         (self.input, self.output, self.error)
     }
 
-    /// The process has them now: lets go of its ends, so that theirs alone decide when a stream is over. With a
-    /// terminal it takes the master side and begins to copy.
+    /// Closes the shim's copies of the started process's descriptors, so that only the process keeps its streams open.
+    /// With a terminal, receives the master side and begins to copy.
     func started() throws(SyscallError) {
         self.input = nil
         self.output = nil
@@ -69,14 +69,14 @@ final class ProcessStreams {
         }
     }
 
-    /// The process has ended: takes what it wrote into the log, and lets those who are attached go when they have it.
+    /// Logs the remaining output after the process has exited, and disconnects attached clients once they have it.
     func drain() {
         for pump in self.pumps { pump.drain() }
         for relay in self.relays { relay.drain() }
         self.hub?.finish()
     }
 
-    /// No more input comes: a reader of the pipe sees its end once the caller has closed it too.
+    /// Closes the shim's write end of stdin. The process sees EOF once the caller has closed its end too.
     func closeInput() { self.inputHold = nil }
 
     /// Sets the terminal's size; without one there is nothing to set.
@@ -85,7 +85,7 @@ final class ProcessStreams {
         try Terminal.resize(master, columns: columns, rows: rows)
     }
 
-    /// Lets go of everything.
+    /// Closes all streams.
     func close() {
         for pump in self.pumps { pump.close() }
         for relay in self.relays { relay.close() }
@@ -133,7 +133,7 @@ final class ProcessStreams {
         }
     }
 
-    /// The one hub of both streams, if there is to be one.
+    /// Returns the hub that both streams share, opening it if necessary; nil if there is no attach socket.
     private func openHub(_ path: String?) throws(SyscallError) -> AttachHub? {
         guard let path else { return nil }
         if let hub = self.hub { return hub }
@@ -152,8 +152,8 @@ extension ProcessStreams {
         private let path: String
         private let listener: Descriptor
 
-        /// Listens; a socket left by a failed call is replaced. The names of bundles are longer than a socket's address
-        /// may be, so both sides name it from its directory.
+        /// Listens at `path`, replacing a socket that a failed call left. Bundle paths are too long for a socket
+        /// address, so both sides name the socket relative to its directory.
         init(path: String) throws(SyscallError) {
             try Files.remove(path)
             self.path = path

@@ -17,7 +17,7 @@ final class Relay {
         self.readToken = loop.watch(source, for: .reading) { [unowned self] _ in self.read() }
     }
 
-    /// Stops copying and lets go of the sink, whose reader sees its end.
+    /// Stops copying and releases the sink, whose reader then sees EOF.
     func close() {
         for token in [self.readToken, self.writeToken] { if let token { self.loop.cancel(token) } }
         self.readToken = nil

@@ -20,7 +20,7 @@ struct RootFilesystem {
         }
     }
 
-    /// Takes them off again; what is not mounted is no error.
+    /// Unmounts them. A target that is not mounted is not an error.
     func unmountAll() {
         for _ in self.mounts { try? self.system.unmount(self.target) }
     }

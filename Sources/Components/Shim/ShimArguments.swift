@@ -8,9 +8,9 @@ struct ShimArguments: Equatable {
         case delete
         /// Keeps the log of one container whose shim is another program; see `LogKeeper`.
         case log
-        /// Starts the first process of a PID namespace for the pod, and is it; see `ProcessHolder`.
+        /// `hold` starts the first process of the pod's PID namespace, and `held` is that process; see `ProcessHolder`.
         case hold, held
-        /// Prints what this is: for people, and for containerd.
+        /// `version` describes the shim for people, and `info` for containerd.
         case version, info
     }
 
@@ -20,15 +20,15 @@ struct ShimArguments: Equatable {
     /// The instance of containerd or Martlet.
     var address = ""
     var bundle = ""
-    /// Files of the namespaces that a `hold` joins, with colons between.
+    /// The colon-separated files of the namespaces that `hold` joins.
     var join = ""
     /// The inputs and outputs of the `log` command.
     var log = Log()
 
-    /// The named pipes of a container's output, where its log is, and the socket for those who attach.
+    /// The named pipes of a container's output, the path of its log, and its attach socket.
     struct Log: Equatable {
         var output = ""
-        /// Empty with a terminal.
+        /// The stderr pipe; empty with a terminal.
         var error = ""
         var path = ""
         var attach = ""

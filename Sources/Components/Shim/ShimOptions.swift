@@ -3,15 +3,15 @@ internal import Wire
 
 /// The caller's options for the OCI runtime.
 struct ShimOptions: Equatable {
-    /// Its name or path; empty: the usual one.
+    /// The OCI runtime's name or path; empty for the default.
     var binary = ""
     var root = ""
     var systemdCgroup = false
 
     init() {}
 
-    /// From runc's own options, as Martlet sends them, or from the options that containerd has in its configuration: it
-    /// passes their text on (`SystemdCgroup = true`), or the path of a file with it. Anything else means the defaults.
+    /// Decodes runc's options, as Martlet sends them, or the options from containerd's configuration, which come as
+    /// text (`SystemdCgroup = true`) or as the path of a file. Any other type gives the defaults.
     init(_ options: Google.AnyValue) throws(TaskError) {
         do throws(WireError) {
             switch options.typeUrl {
@@ -29,7 +29,7 @@ struct ShimOptions: Equatable {
         }
     }
 
-    /// Lines of `Name = value`, as far as they matter here: a reader of all TOML would be most of the shim.
+    /// Parses the `Name = value` lines that matter here. A full TOML parser would be most of the shim's size.
     mutating func read(_ text: String) {
         for line in text.split(separator: "\n") {
             let parts = line.split(separator: "=", maxSplits: 1)

@@ -1,11 +1,11 @@
 internal import Linux
 internal import Wire
 
-/// The program: what its commands do. One instance a process.
+/// The shim's program and its commands. There is one instance per process.
 package struct ShimProgram {
     private let words: [String]
 
-    /// With the command line, without the program's name.
+    /// Creates the program from its command line, without the program's name.
     package init(arguments: [String]) { self.words = arguments }
 
     /// Runs to the end; the result is the exit status. Serving a pod happens in a child, which does not return.
@@ -31,8 +31,8 @@ package struct ShimProgram {
         }
     }
 
-    /// Under a runtime that is protected from the OOM killer at all, takes the score of containerd's shims. That is
-    /// below every pod's, whereas the runtime, which can be restarted, may have a higher one.
+    /// If the runtime has any protection from the OOM killer, takes the score of containerd's shims. That is below
+    /// every pod's score, whereas the runtime, which can be restarted, may have a higher one.
     private static func protectFromOOMKiller() {
         let path = "/proc/self/oom_score_adj"
         guard let score = Files.line(path).flatMap({ Int($0) }), score < 0 else { return }
@@ -53,11 +53,11 @@ package struct ShimProgram {
             group: group
         )
         do throws(SyscallError) {
-            // First, so that no shim runs that nobody could find and end.
+            // The address is written first, so that no shim runs that cannot be found and stopped.
             try Files.replace("address", with: Array(address.url.utf8), mode: 0o600, durable: false)
             if (try? UnixSocket.connect(to: address.path)) == nil {
                 try Files.makeDirectories(Files.parent(address.path), mode: 0o711)
-                // Nobody answers: what is there was left by a shim that died.
+                // Nothing is listening, so an existing socket was left by a shim that died.
                 try Files.remove(address.path)
                 let listener = try UnixSocket.listen(at: address.path)
                 guard let pid = try CurrentProcess.fork() else {
@@ -71,7 +71,7 @@ package struct ShimProgram {
         Self.say(address.url, to: 1)
     }
 
-    /// Writes down a shim's process, which ends if that cannot be.
+    /// Writes the shim's PID file, and kills the shim if that fails.
     private static func record(_ pid: Int32) throws(SyscallError) {
         do throws(SyscallError) {
             try Files.replace("shim.pid", with: Array("\(pid)".utf8), mode: 0o600, durable: false)
@@ -87,7 +87,7 @@ package struct ShimProgram {
         CurrentProcess.setName("martlet-shim")
         Signal.ignoreBrokenPipes()
         do throws(SyscallError) {
-            // The starter reads our output to its end: it must not stay open here.
+            // The caller reads stdout until EOF, so this process must not keep it open.
             CurrentProcess.redirectStandard(to: try Descriptor(path: "/dev/null", .readWrite))
             let server = try ShimServer(
                 listener: listener,
@@ -104,8 +104,7 @@ package struct ShimProgram {
 
     // MARK: delete
 
-    /// Runs when the shim is gone: ends the container, takes its root directory off, and reports the end that nobody
-    /// saw.
+    /// Cleans up after a dead shim: kills the container, unmounts its root, and reports it as killed.
     private static func delete(_ arguments: ShimArguments) {
         let bundle = arguments.bundle.isEmpty ? CurrentProcess.directory ?? "." : arguments.bundle
         if let runtime = OCIRuntime(recordIn: bundle) {
@@ -139,7 +138,7 @@ extension ShimProgram {
                 $0.name = Self.name
                 $0.version = ContainerdTypes.RuntimeVersion { $0.version = "0.1.0" }
                 if !options.typeUrl.isEmpty { $0.options = options }
-                // Older ones cannot tell.
+                // Older OCI runtimes have no `features` command.
                 guard let outcome, outcome.status == 0 else { return }
                 $0.features = Google.AnyValue {
                     $0.typeUrl = Self.featuresType

@@ -1,7 +1,7 @@
 internal import Linux
 internal import Wire
 
-/// One pod's shim at work: accepts connections, collects children, serves the Task service.
+/// The server of one pod's shim: accepts connections, reaps children and serves the Task service.
 final class ShimServer {
     private let loop = EventLoop()
     private let reaper: Reaper

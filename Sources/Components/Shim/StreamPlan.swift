@@ -5,8 +5,8 @@ struct StreamPlan: Equatable {
         case null
         /// A named pipe that the caller made.
         case fifo(String)
-        /// A file in the CRI log format, which the shim writes itself, and the socket where it hands out the same
-        /// output to those who attach.
+        /// A file in the CRI log format, which the shim writes itself, and the socket on which it sends the same output
+        /// to attached clients.
         case log(String, attach: String? = nil)
     }
 

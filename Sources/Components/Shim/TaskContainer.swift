@@ -10,7 +10,7 @@ final class TaskContainer {
     let initial: TaskProcess
     /// The processes that were added, by the id the caller gave.
     var added: [String: TaskProcess] = [:]
-    /// Known once the first process is there.
+    /// The container's cgroup; nil until the first process exists.
     var group: ControlGroup?
     /// Delete is under way: a second one must not start.
     var isDeleting = false

@@ -20,9 +20,9 @@ struct TaskError: Error, Equatable {
         self.message = message
     }
 
-    /// A failed call of the OCI runtime. `unknown`, as containerd's own shim has it, means that it refused this
-    /// container; when it was killed or had no room, the same call may succeed later.
-    /// - Parameter isDiskFull: whether there is no room where it writes; its own words may not say so.
+    /// Creates the error for a failed call of the OCI runtime. As in containerd's shim, `unknown` means that it refused
+    /// this container. If it was killed or out of disk space, the same call may succeed later.
+    /// - Parameter isDiskFull: whether a disk that it writes to is full, which its own message may not say.
     init(ofOCIRuntime command: String, status: Int32, said reason: String?, isDiskFull: Bool) {
         let text = "OCI runtime \(command) failed: \(reason ?? "exit status \(status)")"
         guard let reason else {

@@ -8,15 +8,14 @@ final class TaskProcess {
     /// Empty for the first process.
     let execID: String
     let plan: StreamPlan
-    /// As the request named them, for State.
+    /// The streams' names as the request gave them, for `State`.
     let names: (input: String, output: String, error: String)
     /// The open streams, from creation to deletion.
     var streams: ProcessStreams?
     private(set) var state: State = .creating
     /// An added process's description as the OCI runtime reads it, until it is started.
     var specification: [UInt8] = []
-    /// Set while the OCI runtime starts it: a process that ends within that time ends, to all who listen, after its
-    /// start.
+    /// True while the OCI runtime starts the process. An exit during that time is reported after the start.
     private(set) var isStarting = false
     private var endedEarly: (() -> Void)?
     private var waiters: [(ChildTable.Exit) -> Void] = []
@@ -28,7 +27,7 @@ final class TaskProcess {
         self.names = names
     }
 
-    /// The next state of the first process or of an added one; one that has stopped stays so.
+    /// Moves to the next state, and notifies the waiters on exit. A stopped process stays stopped.
     func advance(to state: State) {
         if case .stopped = self.state { return }
         self.state = state
@@ -41,12 +40,12 @@ final class TaskProcess {
     /// A start begins.
     func beginStart() { self.isStarting = true }
 
-    /// Runs the report of its end: now, or when the start that is under way is over.
+    /// Calls `report` for the process's exit: now, or after the start that is in progress.
     func reportEnd(_ report: @escaping () -> Void) {
         if self.isStarting { self.endedEarly = report } else { report() }
     }
 
-    /// The start is over and has been reported.
+    /// Marks the start as reported, and reports any exit that happened during it.
     func finishStart() {
         self.isStarting = false
         let report = self.endedEarly
@@ -65,7 +64,7 @@ extension TaskProcess {
     ///
     /// creating → created → running → stopped; a process that is killed before it runs goes from created to stopped.
     enum State: Equatable {
-        /// The OCI runtime is at work.
+        /// The OCI runtime is creating the process.
         case creating
         /// An added process that was announced but not started has no pid.
         case created(pid: Int32)
@@ -85,7 +84,7 @@ extension TaskProcess {
             if case .stopped(_, let exit) = self { exit } else { nil }
         }
 
-        /// As containerd calls it.
+        /// The state as containerd's API names it.
         var wire: ContainerdTask.Status {
             switch self {
             case .creating: .unknown

@@ -19,7 +19,7 @@ extension TaskService {
             let pid = process.state.pid
             guard process.state.exit == nil, pid > 0 else { throw TaskError(.notFound, "process already finished") }
             do throws(SyscallError) {
-                // Its parent is the shim, which has not collected it: the pid cannot mean another process.
+                // The shim is the parent and has not reaped the process, so the PID cannot have been reused.
                 try LinuxSystemCalls().kill(pid: pid, signal: signal)
             } catch {
                 throw TaskError(.internal, error.description)
@@ -46,7 +46,7 @@ extension TaskService {
                 throw TaskError(.failedPrecondition, "container \(container.id) is not stopped")
             }
             container.isDeleting = true
-            // By force: processes that outlive the first one, where it has no pid namespace of its own, end here.
+            // `--force` kills processes that outlived the first one, which is possible without a private PID namespace.
             let child = container.runtime.call(["delete", "--force", container.id], bundle: container.bundle)
             try self.call(child) { [unowned self] _ in
                 self.forget(container)

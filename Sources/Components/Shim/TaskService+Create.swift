@@ -44,7 +44,7 @@ extension TaskService {
 
     private func runtime(_ request: ShimTask.CreateTaskRequest) throws(TaskError) -> OCIRuntime {
         var options = try ShimOptions(request.options)
-        // containerd names the group in systemd's way where the pod's parent is a slice, and may say nothing else.
+        // If the pod's parent is a slice, containerd uses systemd's form of cgroup path, but may not set the option.
         if let configuration = try? Files.read(request.bundle + "/config.json"),
             BundleConfiguration.hasSystemdCgroup(in: configuration)
         {
@@ -121,7 +121,7 @@ extension TaskService {
         )
     }
 
-    /// Undoes a creation that failed half-way, by whatever the OCI runtime left.
+    /// Rolls back a creation that failed half-way, deleting whatever the OCI runtime left.
     private func discard(_ container: TaskContainer, _ done: @escaping () -> Void) {
         let child = container.runtime.call(["delete", "--force", container.id], bundle: container.bundle)
         do throws(TaskError) {
@@ -135,7 +135,7 @@ extension TaskService {
         }
     }
 
-    /// Lets go of a container and what is mounted for it.
+    /// Closes a container's streams, unmounts its root and removes it from the table.
     func forget(_ container: TaskContainer) {
         for process in [container.initial] + Array(container.added.values) { process.streams?.close() }
         container.root.unmountAll()

@@ -77,7 +77,7 @@ final class TaskService {
         )
     }
 
-    /// A first process that failed may have had to: the listener is told that memory ran out before it is told the end.
+    /// Publishes an OOM event if a failed first process's cgroup had an OOM kill. It must precede the exit event.
     private func reportShortage(_ process: TaskProcess, _ exit: ChildTable.Exit) {
         guard process.execID.isEmpty, exit.status != 0,
             self.containers[process.containerID]?.group?.hasRunOutOfMemory == true

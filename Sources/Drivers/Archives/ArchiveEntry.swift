@@ -19,7 +19,7 @@ package struct ArchiveEntry {
     package var device: (major: UInt32, minor: UInt32) = (0, 0)
     package var extended: [(name: String, value: [UInt8])] = []
 
-    /// An entry to be written.
+    /// Creates an entry to be written.
     package init(
         path: String,
         kind: Kind,
@@ -39,7 +39,7 @@ package struct ArchiveEntry {
     }
 
     init(_ pointer: OpaquePointer) throws(ArchiveError) {
-        // A name that does not fit the locale is there as UTF-8 alone.
+        // A name that does not fit the locale is available only as UTF-8.
         guard let path = Self.text(archive_entry_pathname(pointer)) ?? Self.text(archive_entry_pathname_utf8(pointer))
         else { throw ArchiveError("archive entry has no usable name") }
         self.init(

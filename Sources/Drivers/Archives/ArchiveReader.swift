@@ -1,11 +1,11 @@
 internal import CArchive
 package import Crypto
 
-/// Reads an archive file entry by entry: tar under any compression that libarchive undoes, and hashes the uncompressed
-/// stream on the way.
+/// Reads a tar archive entry by entry, with any compression that libarchive supports, and hashes the uncompressed
+/// stream.
 ///
-/// Two readers are chained: one undoes the compression, the other takes the tar apart; what passes between them is
-/// hashed. Confined to the thread that made it.
+/// Two readers are chained: one decompresses and the other parses the tar format. The bytes that pass between them are
+/// hashed. Use it only on the thread that created it.
 package final class ArchiveReader {
     /// The state accessible to libarchive's callbacks.
     private final class Stage {
@@ -49,10 +49,10 @@ package final class ArchiveReader {
         try self.init(path, nil) { archive_read_open_filename($0, path, 64 << 10) }
     }
 
-    /// Reads an archive as it comes.
+    /// Reads an archive from a stream.
     /// - Parameters:
-    ///   - name: what errors call it.
-    ///   - read: puts the next bytes into a buffer and says how many, 0 at the end; it may block.
+    ///   - name: the archive's name in error messages.
+    ///   - read: fills a buffer with the next bytes and returns their number, or 0 at the end; it may block.
     package convenience init(
         _ name: String,
         read: @escaping (UnsafeMutableRawBufferPointer) throws -> Int
@@ -110,13 +110,13 @@ package final class ArchiveReader {
     /// The next entry; nil at the end.
     package func next() throws(ArchiveError) -> ArchiveEntry? { try self.tar.next() }
 
-    /// Some of the current entry's content; 0 at its end. Holes come as zeros.
+    /// Reads part of the current entry's content and returns the byte count, or 0 at its end. Holes read as zeros.
     package func read(into buffer: UnsafeMutableRawBufferPointer) throws(ArchiveError) -> Int {
         try self.tar.read(into: buffer)
     }
 
-    /// Reads what is left and answers the digest of the uncompressed stream. An archive that was still coming is there
-    /// then, to its last byte.
+    /// Reads the rest and returns the digest of the uncompressed stream. A streamed archive is consumed to its last
+    /// byte.
     package func finish() throws(ArchiveError) -> SHA256.Digest {
         while true {
             let count = self.stage.next()

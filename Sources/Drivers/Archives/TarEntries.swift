@@ -5,7 +5,7 @@ final class TarEntries {
     let raw: OpaquePointer
     private let subject: String
 
-    /// - Parameter subject: what is read, as errors say it.
+    /// - Parameter subject: the name of the input in error messages.
     init(_ subject: String) throws(ArchiveError) {
         guard let raw = archive_read_new() else { throw ArchiveError("libarchive is out of memory") }
         self.raw = raw
@@ -27,7 +27,7 @@ final class TarEntries {
         return try ArchiveEntry(pointer)
     }
 
-    /// Some of the current entry's content; 0 at its end. Holes come as zeros.
+    /// Reads part of the current entry's content and returns the byte count, or 0 at its end. Holes read as zeros.
     func read(into buffer: UnsafeMutableRawBufferPointer) throws(ArchiveError) -> Int {
         let count = archive_read_data(self.raw, buffer.baseAddress, buffer.count)
         guard count >= 0 else { throw ArchiveError(self.raw, "read \(self.subject) content") }

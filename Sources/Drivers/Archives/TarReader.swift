@@ -1,7 +1,7 @@
 internal import CArchive
 package import Linux
 
-/// Reads an uncompressed tar as it comes out of a pipe. Confined to the thread that made it, which it blocks.
+/// Reads an uncompressed tar stream from a pipe. It blocks; use it only on the thread that created it.
 package final class TarReader {
     private let entries: TarEntries
     private let source: Descriptor
@@ -17,7 +17,7 @@ package final class TarReader {
     /// The next entry; nil at the end.
     package func next() throws(ArchiveError) -> ArchiveEntry? { try self.entries.next() }
 
-    /// Some of the current entry's content; 0 at its end.
+    /// Reads part of the current entry's content and returns the byte count, or 0 at its end.
     package func read(into buffer: UnsafeMutableRawBufferPointer) throws(ArchiveError) -> Int {
         try self.entries.read(into: buffer)
     }

@@ -1,7 +1,7 @@
 internal import CArchive
 package import Linux
 
-/// Writes an uncompressed tar as a stream. Confined to the thread that made it, which it blocks.
+/// Writes an uncompressed tar stream. It blocks; use it only on the thread that created it.
 package final class TarWriter {
     /// The state accessible to libarchive's callback.
     private final class Sink {
@@ -48,7 +48,7 @@ package final class TarWriter {
 
     deinit { archive_write_free(self.raw) }
 
-    /// Begins an entry; as many bytes of content as it says follow.
+    /// Writes an entry's header. The caller then writes `entry.size` bytes of content.
     package func begin(_ entry: ArchiveEntry) throws(ArchiveError) {
         guard let pointer = archive_entry_new() else { throw ArchiveError("libarchive is out of memory") }
         defer { archive_entry_free(pointer) }
@@ -79,14 +79,14 @@ package final class TarWriter {
         }
     }
 
-    /// Some of the current entry's content.
+    /// Writes part of the current entry's content.
     package func write(_ bytes: UnsafeRawBufferPointer) throws(ArchiveError) {
         guard archive_write_data(self.raw, bytes.baseAddress, bytes.count) >= 0 else {
             throw self.failure("write an archive's content")
         }
     }
 
-    /// Writes the end.
+    /// Writes the end of the archive.
     package func finish() throws(ArchiveError) {
         guard archive_write_close(self.raw) == ARCHIVE_OK else { throw self.failure("end an archive") }
     }

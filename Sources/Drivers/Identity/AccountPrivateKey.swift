@@ -12,7 +12,7 @@ struct AccountPrivateKey: Sendable {
 
     private let material: Material
     let publicKey: AccountPublicKey
-    /// PKCS #8 for ECDSA, PKCS #1 for RSA.
+    /// The key as PEM text: PKCS #8 for ECDSA, PKCS #1 for RSA.
     let pem: String
 
     /// Makes a new key on P-256.
@@ -20,7 +20,7 @@ struct AccountPrivateKey: Sendable {
         try self.init(.p256(ES256PrivateKey()))
     }
 
-    /// The first private key of PEM text: files of openssl begin with the curve's parameters.
+    /// Reads the first private key in PEM text. Other blocks are skipped: openssl puts the curve's parameters first.
     init(pem text: String) throws(IdentityError) {
         let operation = "read the service account key"
         do {
@@ -36,7 +36,7 @@ struct AccountPrivateKey: Sendable {
         throw IdentityError(.invalidKey, "\(operation): there is no private key in the file")
     }
 
-    /// Nil when the document is no private key.
+    /// Returns nil if the document is not a private key.
     init?(_ document: PEMDocument) throws {
         let pem = document.pemString
         switch document.discriminator {
@@ -73,7 +73,7 @@ struct AccountPrivateKey: Sendable {
         }
     }
 
-    /// Lets a collection sign with the key.
+    /// Adds the key to a collection for signing.
     func add(to keys: JWTKeyCollection) async {
         let kid = JWKIdentifier(string: self.publicKey.keyID)
         switch self.material {

@@ -4,10 +4,10 @@ internal import FoundationEssentials
 internal import JWTKit
 internal import SwiftASN1
 
-/// RSA with signatures of PKCS #1 v1.5, as RS256 has them. The library warns of them; Kubernetes' tokens bear them.
+/// RSA with PKCS #1 v1.5 signatures (RS256). The library calls them insecure, but Kubernetes tokens use them.
 typealias RSA = JWTKit.Insecure.RSA
 
-/// A public key that tokens of service accounts are verified with: RSA (RS256), or ECDSA on a curve of NIST.
+/// A public key that verifies service account tokens: RSA (RS256), or ECDSA on a NIST curve.
 struct AccountPublicKey: Sendable {
     /// The key material, whose type determines the algorithm.
     enum Material: Sendable {
@@ -18,7 +18,7 @@ struct AccountPublicKey: Sendable {
     }
 
     let material: Material
-    /// The key's name in a token's header: the hash of its SubjectPublicKeyInfo, as Kubernetes makes it.
+    /// The key ID in a token's header: the hash of the SubjectPublicKeyInfo, as Kubernetes computes it.
     let keyID: String
     let pem: String
 
@@ -34,7 +34,7 @@ struct AccountPublicKey: Sendable {
         self.keyID = Base64.encodeURL(Array(SHA256.hash(data: try PEMDocument(pemString: self.pem).derBytes)))
     }
 
-    /// The keys of a file: public keys, certificates and private keys; what else is in it is passed over.
+    /// Reads the public keys from a file of public keys, certificates and private keys. Other blocks are skipped.
     static func read(pem text: String) throws(IdentityError) -> [AccountPublicKey] {
         let operation = "read a service account public key"
         do {
@@ -101,7 +101,7 @@ struct AccountPublicKey: Sendable {
         }
     }
 
-    /// Lets a collection verify with the key.
+    /// Adds the key to a collection for verifying.
     func add(to keys: JWTKeyCollection) async {
         let kid = JWKIdentifier(string: self.keyID)
         switch self.material {

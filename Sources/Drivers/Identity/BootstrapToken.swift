@@ -1,7 +1,7 @@
 package import Core
 internal import Crypto
 
-/// A bootstrap token, `abcdef.0123456789abcdef`: the secret by which a cluster and a joining node know each other.
+/// A bootstrap token, `abcdef.0123456789abcdef`, with which a cluster and a joining node authenticate each other.
 package struct BootstrapToken: Hashable, Sendable {
     /// The namespace of the Secrets that hold tokens.
     package static let namespace = "kube-system"
@@ -66,7 +66,7 @@ extension BootstrapToken {
         case signing
     }
 
-    /// A token with its terms: the data of its Secret.
+    /// A token with its expiration, usages and groups, as stored in its Secret.
     package struct Record: Hashable, Sendable {
         package let token: BootstrapToken
         /// In seconds since the epoch; nil for a token that never expires.
@@ -78,7 +78,8 @@ extension BootstrapToken {
         /// A token for all usages that never expires.
         package init(_ token: BootstrapToken) { self.token = token }
 
-        /// Nil unless the data hold a token whose Secret has this name. A malformed expiration counts as passed.
+        /// Returns nil unless the data hold a token that matches the Secret's name. A malformed expiration means
+        /// expired.
         package init?(secretName: String, data: [String: [UInt8]]) {
             func text(_ key: String) -> String { String(decoding: data[key] ?? [], as: UTF8.self) }
             guard let token = BootstrapToken("\(text("token-id")).\(text("token-secret"))"),

@@ -5,10 +5,10 @@ internal import SwiftASN1
 internal import X509
 
 extension CertificateAuthority {
-    /// Signs what a request asks for: its key, subject and names.
+    /// Signs a certificate for a CSR's key, subject and SANs, and returns it as PEM text.
     /// - Parameters:
     ///   - usages: what the certificate may be used for.
-    ///   - validity: how long it holds; never beyond the authority's own end.
+    ///   - validity: how long it is valid for; it never expires later than the CA's certificate.
     package func sign(
         _ request: CertificateRequest,
         usages: Set<CertificateProfile.Usage>,

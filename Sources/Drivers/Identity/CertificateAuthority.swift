@@ -4,17 +4,18 @@ internal import FoundationEssentials
 internal import SwiftASN1
 internal import X509
 
-/// Issues certificates for keys of ECDSA P-256. Hold it where the key may be, pass `certificatePEM` elsewhere.
+/// A CA that issues certificates for ECDSA P-256 keys. It holds the CA's private key: pass only `certificatePEM` to
+/// code that must not have the key.
 package final class CertificateAuthority: Sendable {
     /// The CA bundle that peers trust: this CA's certificate, then others, such as those of its parent CAs.
     package let certificatePEM: String
-    /// The authority's private key. Whoever has it can be anybody in the cluster.
+    /// The CA's private key. Whoever has it can impersonate anyone in the cluster.
     package let privateKeyPEM: String
     let issuer: Certificate
     let signingKey: Certificate.PrivateKey
     private let others: [Certificate]
 
-    /// Makes an authority with a new key, by default for ten years.
+    /// Creates a CA with a new key, valid for ten years by default.
     package convenience init(
         commonName: String,
         now: Instant,
@@ -23,8 +24,8 @@ package final class CertificateAuthority: Sendable {
         try self.init(commonName: commonName, from: now - .seconds(300), to: now + validity)
     }
 
-    /// Makes an authority whose certificate is valid from one moment to another.
-    /// - Parameter privateKeyPEM: the key of an authority whose certificate was lost; nil for a new key.
+    /// Creates a CA whose certificate is valid from `start` to `end`.
+    /// - Parameter privateKeyPEM: the key of a CA whose certificate was lost; nil for a new key.
     package convenience init(
         commonName: String,
         privateKeyPEM: String? = nil,
@@ -49,7 +50,7 @@ package final class CertificateAuthority: Sendable {
         }
     }
 
-    /// The same authority, its key and name included, with a certificate for another time: what it issued stays good.
+    /// Returns this CA with a new validity period. Its key and name are kept, so issued certificates stay valid.
     package func renewed(from start: Instant, to end: Instant) throws(IdentityError) -> CertificateAuthority {
         do {
             return try CertificateAuthority(
@@ -108,13 +109,13 @@ package final class CertificateAuthority: Sendable {
     /// True if `certificatePEM` includes a self-signed root CA: TLS accepts no other trust anchor.
     package var hasRoot: Bool { ([self.issuer] + self.others).contains { $0.issuer == $0.subject } }
 
-    /// The first moment at which the authority's certificate is valid.
+    /// The first moment at which the CA's certificate is valid.
     package var notBefore: Instant { Instant(secondsOf: self.issuer.notValidBefore) }
 
-    /// The last moment at which the authority's certificate is valid.
+    /// The last moment at which the CA's certificate is valid.
     package var notAfter: Instant { Instant(secondsOf: self.issuer.notValidAfter) }
 
-    /// Loads an authority from PEM text, and checks that the key is the certificate's.
+    /// Loads a CA from PEM text, and checks that the key matches the certificate.
     package init(certificatePEM: String, privateKeyPEM: String) throws(IdentityError) {
         do {
             let certificates = try PEMDocument.parseMultiple(pemString: certificatePEM).map {
@@ -194,12 +195,12 @@ extension CertificateProfile.Usage {
 }
 
 extension CertificateAuthority {
-    /// Writes private keys of ECDSA P-256 in their own form (SEC 1, RFC 5915), as kubeadm does: some clients, fabric8's
-    /// for Java among them, take what is in PKCS #8 for RSA.
+    /// Encodes ECDSA P-256 private keys in SEC 1 format (RFC 5915), as kubeadm does. Some clients, such as fabric8 for
+    /// Java, assume that a PKCS #8 key is RSA.
     enum PrivateKeyPEM {
         /// The DER prefix before the private key: a SEQUENCE of the version, 1, and a 32-byte OCTET STRING.
         private static let head: [UInt8] = [0x30, 0x77, 0x02, 0x01, 0x01, 0x04, 0x20]
-        /// Between the secret and the public key: the curve's identifier, and a string of 65 bytes.
+        /// The DER bytes between the private and the public key: the curve's OID and the header of a 65-byte string.
         private static let middle: [UInt8] = [
             0xa0, 0x0a, 0x06, 0x08, 0x2a, 0x86, 0x48, 0xce, 0x3d, 0x03, 0x01, 0x07, 0xa1, 0x44, 0x03, 0x42, 0x00,
         ]

@@ -9,9 +9,9 @@ package enum CertificateFlaw: String, Hashable, Sendable {
     case otherNames = "its subject or SANs no longer match the node"
     case otherAuthority = "its CA was replaced"
     case notYetValid = "it is not valid yet"
-    /// A third of its life is left, or less.
+    /// At most a third of its validity period is left.
     case endsSoon = "it expires soon"
-    /// One that is issued now would end earlier.
+    /// A certificate issued now would expire earlier than this one.
     case endsTooLate = "it was issued while the clock was ahead"
 }
 

@@ -2,9 +2,9 @@ internal import Core
 internal import Crypto
 internal import FoundationEssentials
 
-/// The AES-256 key under which a control plane's shared certificates and keys travel (`--certificate-key`).
+/// The AES-256 key that encrypts a control plane's shared certificates and keys for transfer (`--certificate-key`).
 ///
-/// A sealed value is nonce, ciphertext and tag of AES-GCM, as in kubeadm's Secret `kubeadm-certs`.
+/// A sealed value consists of the AES-GCM nonce, ciphertext and tag, as in kubeadm's Secret `kubeadm-certs`.
 package struct CertificateKey: Sendable {
     private let bytes: [UInt8]
 
@@ -18,7 +18,7 @@ package struct CertificateKey: Sendable {
         self.bytes = stride(from: 0, to: 64, by: 2).map { digits[$0] << 4 | digits[$0 + 1] }
     }
 
-    /// The key that all who know `secret` arrive at.
+    /// Derives the key from `secret` with HKDF, so that everyone who knows the secret gets the same key.
     package init(derivedFrom secret: String) {
         let material = SymmetricKey(data: Array(secret.utf8))
         let key = HKDF<SHA256>.deriveKey(inputKeyMaterial: material, info: Array("martlet".utf8), outputByteCount: 32)
@@ -34,7 +34,7 @@ package struct CertificateKey: Sendable {
         return Array(box.nonce) + box.ciphertext + box.tag
     }
 
-    /// Nil if the value was sealed under another key, or changed.
+    /// Decrypts a sealed value. Returns nil if it was sealed with another key or was altered.
     package func open(_ sealed: [UInt8]) -> String? {
         let plain = try? AES.GCM.open(AES.GCM.SealedBox(combined: sealed), using: SymmetricKey(data: self.bytes))
         return plain.flatMap { String(validating: $0, as: UTF8.self) }

@@ -3,7 +3,7 @@ internal import SwiftASN1
 internal import X509
 
 extension CertificateProfile {
-    /// Organizations come first, as in the certificates of other Kubernetes tools; each is a name of its own.
+    /// The subject. Organizations come first, each in its own RDN, as in the certificates of other Kubernetes tools.
     var subject: DistinguishedName {
         get throws {
             try DistinguishedName {
@@ -15,7 +15,7 @@ extension CertificateProfile {
         }
     }
 
-    /// The names beside the subject's: DNS names, then addresses.
+    /// The SANs: DNS names, then IP addresses.
     var generalNames: [GeneralName] {
         get throws {
             var names: [GeneralName] = self.dnsNames.map { .dnsName($0) }

@@ -4,7 +4,7 @@ internal import SwiftASN1
 internal import X509
 
 extension CertificateRequest {
-    /// A new private key (ECDSA P-256), PEM.
+    /// Generates an ECDSA P-256 private key and returns it as PEM text.
     package static func makeKey() throws(IdentityError) -> String {
         do {
             return try Certificate.PrivateKey(P256.Signing.PrivateKey()).serializeAsPEM().pemString + "\n"
@@ -13,8 +13,8 @@ extension CertificateRequest {
         }
     }
 
-    /// Asks for a profile's subject and names, proven to come from the holder of the key; PEM. What the certificate may
-    /// be used for and how long it holds, such a request does not say.
+    /// Returns a PEM CSR for a profile's subject and SANs, signed with the key. The CSR does not include the profile's
+    /// usages or validity period.
     package static func make(_ profile: CertificateProfile, privateKeyPEM: String) throws(IdentityError) -> String {
         do {
             let names = try profile.generalNames
@@ -36,8 +36,8 @@ extension CertificateRequest {
         }
     }
 
-    /// A name for what is asked for: the same for the same key, holder and use, so that who asks again after a crash
-    /// finds what was asked for before.
+    /// Returns a digest of the key, subject and usages for naming a CSR. It is stable, so a client that asks again
+    /// after a crash finds its earlier request.
     package static func digest(_ profile: CertificateProfile, privateKeyPEM: String) throws(IdentityError) -> String {
         do {
             let key = try Certificate.PrivateKey(pemEncoded: privateKeyPEM).publicKey.subjectPublicKeyInfoBytes

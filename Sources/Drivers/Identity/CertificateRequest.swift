@@ -3,7 +3,7 @@ internal import Crypto
 internal import SwiftASN1
 internal import X509
 
-/// A certificate signing request (PKCS #10): who asks for which names, proven to hold the key.
+/// A certificate signing request (PKCS #10): a subject and SANs, with a signature that proves possession of the key.
 package struct CertificateRequest: Sendable {
     /// The subject's common name.
     package let commonName: String

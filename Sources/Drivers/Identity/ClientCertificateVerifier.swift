@@ -3,15 +3,15 @@ internal import SwiftASN1
 internal import Synchronization
 internal import X509
 
-/// Tells whether a client's certificate was issued by one of some authorities and may be used now.
+/// Checks that a client certificate was issued by a trusted CA and is currently valid.
 ///
-/// TLS proves that the client holds the certificate's key; who vouches for it is checked here, so that a stranger gets
-/// an answer that says so instead of a broken connection, as Kubernetes' API server does.
+/// TLS proves only that the client holds the certificate's key. The issuer is checked here, so that an untrusted client
+/// gets an error response instead of a broken connection, as with the Kubernetes API server.
 package struct ClientCertificateVerifier: Sendable {
     private let authorities: [Certificate]
     private let vouched = VouchedCertificates()
 
-    /// - Parameter authoritiesPEM: the certificates of the authorities that vouch for clients.
+    /// - Parameter authoritiesPEM: the client CA bundle.
     package init(authoritiesPEM: String) throws(IdentityError) {
         do {
             self.authorities = try PEMDocument.parseMultiple(pemString: authoritiesPEM).map {
@@ -55,16 +55,16 @@ package struct ClientCertificateVerifier: Sendable {
 }
 
 extension ClientCertificateVerifier {
-    /// The certificates that authorities were seen to vouch for. A client shows the same one with every request, and
-    /// checking a signature costs more than answering most of them.
+    /// A cache of the certificates whose signatures were verified. A client presents the same one with every request,
+    /// and checking a signature costs more than answering most requests.
     final class VouchedCertificates: Sendable {
-        /// A certificate, and when each of those who vouch for it may do so.
+        /// A certificate and the validity periods of the CAs that signed it.
         struct Entry: Sendable {
             var holder: PeerCertificate
             var authorities: [ClosedRange<Instant>]
         }
 
-        /// So many are remembered; then all are forgotten, and checked again when they come back.
+        /// The cache's capacity. A full cache is emptied, and certificates are verified again on their next use.
         private static let countMax = 4096
 
         private let known = Mutex<[[UInt8]: Entry]>([:])

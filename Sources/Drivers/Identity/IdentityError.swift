@@ -5,7 +5,7 @@ internal import SwiftASN1
 ///
 /// Secrets never appear in `message`: it names the operation and the object only.
 package struct IdentityError: Error, Sendable, CustomStringConvertible {
-    /// The kind of failure, for callers that decide by it.
+    /// The kind of failure, for callers that branch on it.
     package enum Code: String, Sendable, CaseIterable {
         case invalidCertificate
         case invalidKey
@@ -23,7 +23,7 @@ package struct IdentityError: Error, Sendable, CustomStringConvertible {
     package var code: Code
     /// The operation and the object, in lower case.
     package var message: String
-    /// The error below, where there is one.
+    /// The underlying error, if any.
     package var cause: (any Error)?
 
     /// Makes an error of the given kind.

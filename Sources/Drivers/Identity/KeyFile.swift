@@ -1,12 +1,12 @@
 internal import Glibc
 
-/// Files that hold keys and certificates: written whole or not at all, with their mode from the first byte on.
+/// Reads and writes key and certificate files. Writes are atomic, and the mode is set before the first byte.
 package enum KeyFile {
     /// The largest file that `read` accepts.
     package static let sizeBytesMax = 4 << 20
 
-    /// Changes the text of the file at `path` in one step. Whose it is, who may read it and links to it stay as they
-    /// are, as where kubectl writes; a new one is readable by its owner only.
+    /// Atomically replaces the text of the file at `path`. Its owner, its mode and symlinks to it are kept, as with
+    /// kubectl. A new file is readable by its owner only.
     package static func update(_ path: String, with text: String) throws(IdentityError) {
         guard let place = realpath(path, nil) else { return try Self.write(text, to: path, mode: 0o600) }
         defer { free(place) }
@@ -16,8 +16,8 @@ package enum KeyFile {
         try Self.write(text, to: target, mode: status.st_mode & 0o7777, owner: (status.st_uid, status.st_gid))
     }
 
-    /// Replaces the file at `path` by `text` in one step (write aside, sync, rename); makes missing directories (0755).
-    /// - Parameter owner: nil for who runs this process.
+    /// Atomically replaces the file at `path` (temporary file, sync, rename). Creates missing directories (0755).
+    /// - Parameter owner: nil for the user of this process.
     package static func write(
         _ text: String,
         to path: String,

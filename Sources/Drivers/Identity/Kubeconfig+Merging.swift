@@ -1,7 +1,7 @@
 extension Kubeconfig {
-    /// Reads several files as one. Of clusters, users and contexts of one name the first counts, whole; so does the
-    /// first current context. Files that do not exist are passed over; relative file names in each are taken from where
-    /// it lies.
+    /// Reads and merges several files. The first cluster, user or context with a given name wins as a whole, and so
+    /// does the first current context. Missing files are skipped. Relative paths are resolved against the directory of
+    /// the file that contains them.
     package init(paths: [String]) throws(IdentityError) {
         self.init()
         for path in paths {
@@ -12,7 +12,7 @@ extension Kubeconfig {
         }
     }
 
-    /// Adds what another file says and this one does not.
+    /// Adds the entries of another kubeconfig that this one lacks.
     package mutating func merge(_ other: Kubeconfig) {
         self.clusters.merge(other.clusters) { first, _ in first }
         self.users.merge(other.users) { first, _ in first }
@@ -20,7 +20,7 @@ extension Kubeconfig {
         if self.currentContext.isEmpty { self.currentContext = other.currentContext }
     }
 
-    /// Makes relative file names ones that hold from anywhere this directory is known.
+    /// Prefixes relative file paths with `directory`.
     private mutating func resolvePaths(in directory: String) {
         func resolve(_ path: inout String?) {
             guard let relative = path, !relative.isEmpty, !relative.hasPrefix("/") else { return }

@@ -1,9 +1,9 @@
 extension Kubeconfig {
-    /// All that a client needs to connect: files read, names looked up.
+    /// The settings that a client needs to connect, with the context resolved and its files read.
     package struct Connection: Hashable, Sendable {
         /// The API server's URL.
         package var server: String
-        /// The certificate authority to trust, as PEM text; nil for the system's own.
+        /// The CA to trust, as PEM text; nil for the system's trust store.
         package var certificateAuthorityPEM: String?
         /// The name to check the server's certificate for, where it differs from the URL's host.
         package var tlsServerName: String?
@@ -13,7 +13,7 @@ extension Kubeconfig {
         package var clientKeyPair: KeyPair?
         /// The bearer token.
         package var token: String?
-        /// The file that the token is from, which others may renew.
+        /// The file that the token was read from. Another process may rotate it.
         package var tokenPath: String?
         /// The namespace to use when none is given.
         package var namespace: String

@@ -7,9 +7,9 @@ package struct Kubeconfig: Hashable, Sendable {
     package struct Cluster: Hashable, Sendable {
         /// The API server's URL.
         package var server: String
-        /// The certificate authority, as PEM text.
+        /// The CA bundle, as PEM text.
         package var certificateAuthorityPEM: String?
-        /// A file with the certificate authority; `certificateAuthorityPEM` goes first.
+        /// A file with the CA bundle; `certificateAuthorityPEM` takes precedence.
         package var certificateAuthorityPath: String?
         /// The name to check the server's certificate for, where it differs from the URL's host.
         package var tlsServerName: String?
@@ -84,7 +84,7 @@ package struct Kubeconfig: Hashable, Sendable {
         self.currentContext = name
     }
 
-    /// Reads YAML (or JSON). Fields that this type does not know are passed over, as kubectl's own older versions do.
+    /// Parses YAML or JSON. Unknown fields are ignored, as older versions of kubectl ignore them.
     package init(yaml: String) throws(IdentityError) {
         do {
             let json = try YAMLReader.valueOfStrings(Array(yaml.utf8)).encoded
@@ -114,7 +114,7 @@ package struct Kubeconfig: Hashable, Sendable {
         }
     }
 
-    /// Writes the file at `path`: a new one readable by its owner only, one that is there as it was.
+    /// Writes the file at `path`. A new file is readable by its owner only; an existing one keeps its owner and mode.
     package func write(to path: String) throws(IdentityError) {
         try KeyFile.update(path, with: self.yaml())
     }

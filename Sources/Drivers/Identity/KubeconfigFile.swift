@@ -1,7 +1,7 @@
 internal import Documents
 internal import FoundationEssentials
 
-/// A kubeconfig as it stands in the file: lists of named entries, certificates in base64.
+/// The file format of a kubeconfig: lists of named entries, with certificates in base64.
 struct KubeconfigFile: Codable {
     struct NamedCluster: Codable {
         var name: String

@@ -1,6 +1,6 @@
 internal import JWTKit
 
-/// The claims of a secret's token as they stand in it: names are Kubernetes' own.
+/// The JWT payload of a legacy Secret-based token, with the claim names that Kubernetes uses.
 struct LegacyTokenPayload: JWTPayload {
     static let issuer = "kubernetes/serviceaccount"
 
@@ -28,7 +28,7 @@ struct LegacyTokenPayload: JWTPayload {
         self.uid = claims.serviceAccount.uid
     }
 
-    /// Nothing: the signature is the library's part, and the token has no time.
+    /// Does nothing: the library checks the signature, and the token does not expire.
     func verify(using algorithm: some JWTAlgorithm) async throws {}
 
     var claims: LegacyTokenClaims {

@@ -1,6 +1,6 @@
 internal import JWTKit
 
-/// The keys of an identity provider (RFC 7517), and what its tokens say.
+/// The key set of an OIDC provider (RFC 7517), which verifies the signatures of its tokens.
 package struct OpenIDKeys: Sendable {
     private struct AnyPayload: JWTPayload {
         func verify(using algorithm: some JWTAlgorithm) async throws {}

@@ -2,7 +2,7 @@ internal import Core
 internal import SwiftASN1
 internal import X509
 
-/// One block of a PEM text (RFC 7468). Blocks are found as Go finds them: other text and broken blocks are passed over.
+/// One block of a PEM text (RFC 7468). As in Go, the parser skips other text and malformed blocks.
 package struct PEMBlock: Hashable, Sendable {
     /// The label of its first and last line: `CERTIFICATE`.
     package let label: String
@@ -42,7 +42,7 @@ package struct PEMBlock: Hashable, Sendable {
         return "-----BEGIN \(self.label)-----\n\(lines.joined())-----END \(self.label)-----\n"
     }
 
-    /// True if it is a certificate authority's certificate; nil if it is no certificate.
+    /// True if the block is a CA certificate; nil if it is not a certificate.
     package var isAuthority: Bool? {
         guard let certificate = try? Certificate(derEncoded: self.bytes) else { return nil }
         guard case .isCertificateAuthority = try? certificate.extensions.basicConstraints else { return false }

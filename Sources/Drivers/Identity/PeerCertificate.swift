@@ -3,7 +3,7 @@ internal import Crypto
 internal import SwiftASN1
 internal import X509
 
-/// The identity in a peer's certificate. Verifying it (chain, signature, validity period) was up to TLS.
+/// The identity in a peer's certificate. This type does not verify the chain, signature or validity period: TLS does.
 package struct PeerCertificate: Hashable, Sendable {
     /// The subject's common name: the user's name. Empty when the subject has none.
     package let commonName: String
@@ -33,7 +33,7 @@ package struct PeerCertificate: Hashable, Sendable {
         }
     }
 
-    /// Reads PEM text; of several certificates the first (the holder's own).
+    /// Reads the first (leaf) certificate of a PEM text.
     package init(pem: String) throws(IdentityError) {
         do {
             guard let document = try PEMDocument.parseMultiple(pemString: pem).first else {

@@ -3,9 +3,9 @@ internal import Crypto
 internal import SwiftASN1
 internal import X509
 
-/// A certificate with the hash of its public key (RFC 7469 §2.4), which outlasts renewals with the same key.
+/// A certificate with the hash of its public key (RFC 7469 §2.4). The hash survives renewals with the same key.
 package struct PublicKeyPin: Hashable, Sendable {
-    /// As `--discovery-token-ca-cert-hash` takes it: `sha256:` and 64 hexadecimal digits.
+    /// The hash in the format of `--discovery-token-ca-cert-hash`: `sha256:` and 64 hexadecimal digits.
     package let hash: String
     package let certificatePEM: String
 

@@ -2,7 +2,7 @@ package import Core
 
 /// The claims of a service account token: subject, audiences, lifetime and bound object.
 package struct ServiceAccountClaims: Hashable, Sendable {
-    /// An object that the token dies with.
+    /// An object that the token is bound to. The token is valid only while the object exists.
     package struct Reference: Hashable, Sendable, Codable {
         /// The object's name.
         package var name: String
@@ -30,7 +30,7 @@ package struct ServiceAccountClaims: Hashable, Sendable {
     package var node: Reference?
     /// The secret that the token is bound to.
     package var secret: Reference?
-    /// The token's own identity.
+    /// The token's unique ID (`jti`).
     package var tokenID: String
     /// The time of issue (`iat`), from which the token is valid.
     package var issuedAt: Instant

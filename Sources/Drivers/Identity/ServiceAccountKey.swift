@@ -4,21 +4,21 @@ internal import JWTKit
 /// The key that signs the tokens of service accounts, and those that verify them: RSA (RS256) or ECDSA (ES256, ES384,
 /// ES512).
 package struct ServiceAccountKey: Sendable {
-    /// Tokens longer than this are refused unread.
+    /// The maximum token size. Longer tokens are rejected without being parsed.
     package static let tokenSizeBytesMax = 16_384
 
-    /// Clocks of those who issue and those who verify may differ by so much, as in Kubernetes.
+    /// The allowed clock skew between issuer and verifier, as in Kubernetes.
     private static let leeway = Duration.seconds(60)
 
     /// The private key: whoever has it can be any service account.
     package let privateKeyPEM: String
-    /// Its public key, for those who only verify.
+    /// The public half of the signing key, for components that only verify tokens.
     package let publicKeyPEM: String
-    /// The key's name in a token's header: the hash of the public key, as Kubernetes makes it.
+    /// The key ID in a token's header: the hash of the public key, as Kubernetes computes it.
     package let keyID: String
-    /// The algorithms of the keys that verify, sorted.
+    /// The algorithms of the verification keys, sorted.
     package let algorithms: [String]
-    /// The keys that verify as a JSON web key set, as `/openid/v1/jwks` serves it.
+    /// The verification keys as the JSON web key set that `/openid/v1/jwks` serves.
     package let jsonWebKeySet: String
     private let signer: JWTKeyCollection
     private let verifiers: JWTKeyCollection
@@ -35,7 +35,7 @@ package struct ServiceAccountKey: Sendable {
     }
 
     /// Loads a key from PEM text.
-    /// - Parameter verification: Files of the keys that verify tokens; none: the key itself.
+    /// - Parameter verification: The PEM texts of the keys that verify tokens; if empty, the signing key is used.
     package init(privateKeyPEM: String, verification: [String] = []) async throws(IdentityError) {
         let key = try AccountPrivateKey(pem: privateKeyPEM)
         var verifiers: [AccountPublicKey] = []
@@ -69,7 +69,7 @@ package struct ServiceAccountKey: Sendable {
         }
     }
 
-    /// Signs the token that a secret holds.
+    /// Signs a legacy Secret-based token.
     package func sign(_ claims: LegacyTokenClaims) async throws(IdentityError) -> String {
         do {
             return try await self.signer.sign(LegacyTokenPayload(claims), kid: JWKIdentifier(string: self.keyID))
@@ -78,7 +78,7 @@ package struct ServiceAccountKey: Sendable {
         }
     }
 
-    /// Checks the signature of a token that a secret holds.
+    /// Verifies a legacy Secret-based token and returns its claims.
     package func verifyLegacy(_ token: String) async throws(IdentityError) -> LegacyTokenClaims {
         guard token.utf8.count <= Self.tokenSizeBytesMax,
             let payload = try? await self.verifiers.verify(token, as: LegacyTokenPayload.self, iteratingKeys: true),

@@ -2,7 +2,7 @@ internal import Core
 internal import FoundationEssentials
 internal import JWTKit
 
-/// The claims as they stand in the token: names and nesting are Kubernetes' own.
+/// The JWT payload of a service account token, with the claim names and nesting that Kubernetes uses.
 struct ServiceAccountPayload: JWTPayload {
     struct Binding: Codable {
         var namespace: String
@@ -43,7 +43,7 @@ struct ServiceAccountPayload: JWTPayload {
         )
     }
 
-    /// Nothing: the signature is the library's part, time and audience are checked against arguments in `verify`.
+    /// Does nothing: the library checks the signature, and `ServiceAccountKey.verify` checks time and audience.
     func verify(using algorithm: some JWTAlgorithm) async throws {}
 
     var claims: ServiceAccountClaims {

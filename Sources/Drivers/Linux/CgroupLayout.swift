@@ -22,7 +22,7 @@ package struct CgroupLayout: Hashable, Sendable {
         self.controllers = controllers
     }
 
-    /// Reads the layout off the mounts. A host without any is `legacy` with no controller.
+    /// Derives the layout from the mount table. A host without cgroup mounts is `legacy` with no controllers.
     package init(_ mounts: MountTable) {
         let known: Set<String> = [
             "cpu", "cpuacct", "cpuset", "memory", "pids", "blkio", "devices", "freezer", "hugetlb", "net_cls",

@@ -2,17 +2,17 @@
 package struct CgroupUsage: Hashable, Sendable {
     package var cpuNanoseconds: UInt64 = 0
     package var memoryBytes: UInt64 = 0
-    /// Without page cache that could go at once.
+    /// The memory usage without the inactive page cache, which the kernel can reclaim at once.
     package var workingSetBytes: UInt64 = 0
     package var inactiveFileBytes: UInt64 = 0
     package var anonymousBytes: UInt64 = 0
     package var pageFaults: UInt64 = 0
     package var majorPageFaults: UInt64 = 0
-    /// Nil: unlimited.
+    /// The memory limit in bytes; nil if there is none.
     package var memoryLimit: UInt64?
     package var processes: UInt64 = 0
 
-    /// Reads a group in whichever version the controllers are.
+    /// Reads a cgroup's usage from cgroup v1 or v2, whichever holds the controllers.
     package init(group: String, layout: CgroupLayout) {
         func number(_ controller: String, _ file: String) -> UInt64? {
             layout.directory(group, controller: controller).flatMap { Files.line("\($0)/\(file)") }.flatMap {
@@ -33,7 +33,7 @@ package struct CgroupUsage: Hashable, Sendable {
         } else {
             self.cpuNanoseconds = number("cpuacct", "cpuacct.usage") ?? 0
             self.memoryBytes = number("memory", "memory.usage_in_bytes") ?? 0
-            // The kernel's word for none is the largest number of whole pages.
+            // The kernel reports "no limit" as the largest multiple of the page size.
             self.memoryLimit = number("memory", "memory.limit_in_bytes").flatMap { $0 >= 1 << 62 ? nil : $0 }
             self.anonymousBytes = statistics["total_rss"] ?? 0
             self.inactiveFileBytes = statistics["total_inactive_file"] ?? 0
@@ -50,7 +50,7 @@ package struct CgroupUsage: Hashable, Sendable {
         return Self.table(directory + (layout.isUnified ? "/memory.events" : "/memory.oom_control"))["oom_kill"] ?? 0
     }
 
-    /// A file of lines with a name and a number; empty if there is none.
+    /// Parses a file whose lines hold a name and a number. The result is empty if the file is missing.
     private static func table(_ path: String) -> [Substring: UInt64] {
         var result: [Substring: UInt64] = [:]
         for line in (Files.line(path) ?? "").split(separator: "\n") {

@@ -8,10 +8,10 @@ extension Child {
         package var output: [UInt8]
     }
 
-    /// Runs a program to its end with bytes on its standard input, and takes its standard output. Blocks.
+    /// Runs the program to completion, feeds it `input` and collects its standard output. Blocks.
     ///
-    /// When it is silent for that long, or writes more than the limit, the program is killed and the call fails with
-    /// `ETIMEDOUT` or `EFBIG`.
+    /// If it is silent for `silenceMilliseconds` or writes more than `outputBytesMax`, the program is killed and the
+    /// call fails with `ETIMEDOUT` or `EFBIG`.
     package func run(
         input: [UInt8] = [],
         silenceMilliseconds: Int32,
@@ -77,7 +77,7 @@ private struct PipeExchange {
         }
     }
 
-    /// A program that does not read its input is its own affair.
+    /// Writes more input. If the write fails, the rest is dropped: a program need not read its input.
     private mutating func feed() {
         var written: Int?
         self.input.withUnsafeBytes { bytes in written = try? self.writing?.write(bytes) }

@@ -1,12 +1,12 @@
 internal import CLinux
 
-/// A program to start, and how.
+/// A program to start, with its arguments, environment and standard streams.
 package struct Child {
     /// The program's path.
     package var path: String
-    /// Without `argv[0]`, which is the path.
+    /// The arguments after `argv[0]`, which is `path`.
     package var arguments: [String]
-    /// `NAME=value`.
+    /// The environment, as `NAME=value` entries.
     package var environment: [String]
     /// The working directory; nil: the parent's.
     package var directory: String?

@@ -58,7 +58,7 @@ package struct ConfinedDirectory: Sendable {
         else { throw SyscallError(call: "symlinkat", object: "\(self.path)/\(name)", errno: Glibc.errno) }
     }
 
-    /// Removes an entry of this directory with all that is below it. One that is missing is no error.
+    /// Recursively removes an entry of this directory. A missing entry is not an error.
     package func remove(_ name: String) throws(SyscallError) {
         try Files.removeTree(named: try self.entry(name), in: self.descriptor)
     }

@@ -1,8 +1,8 @@
 internal import CLinux
 
-/// For a process of a single thread that is to be the first of a pod's PID namespace.
+/// Setup for a single-threaded process that is to become PID 1 of a pod's PID namespace.
 extension CurrentProcess {
-    /// Has the next child begin a new PID namespace.
+    /// Makes the next child start in a new PID namespace.
     package static func unshareProcesses() throws(SyscallError) {
         try checked(martlet_unshare_processes(), call: "unshare")
     }
@@ -12,7 +12,7 @@ extension CurrentProcess {
         try checked(martlet_join_namespace(path), call: "setns", object: path)
     }
 
-    /// Becomes another program, whose file nobody can change by way of this process.
+    /// Executes another program from a read-only mount, so that nobody can modify its file through `/proc`.
     package static func execute(sealed path: String, arguments: [String]) throws(SyscallError) -> Never {
         let strings = CStrings()
         var words: [UnsafeMutablePointer<CChar>?] = ([path] + arguments).map { strings.addMutable($0) }
@@ -23,11 +23,12 @@ extension CurrentProcess {
         throw SyscallError(call: "execve", object: path, errno: -result)
     }
 
-    /// Gives up files, rights and name. An empty root directory is mounted over the directory, for this process alone.
+    /// Drops the process's files, privileges and name. An empty root directory is mounted over `directory`, visible
+    /// only to this process.
     package static func confine(over directory: String) throws(SyscallError) {
         try checked(martlet_confine(directory), call: "confine", object: directory)
     }
 
-    /// Collects orphans until it is killed.
+    /// Reaps orphaned processes until this process is killed.
     package static func reapForEver() -> Never { martlet_reap_for_ever() }
 }

@@ -3,19 +3,19 @@ internal import Glibc
 
 /// The calling process.
 package enum CurrentProcess {
-    /// Its id.
+    /// The process ID.
     package static var id: Int32 { getpid() }
 
     /// Nanoseconds since the Unix epoch, for programs too small for an injected clock.
     package static var wallClock: Int64 { martlet_wall_clock() }
 
-    /// A copy of this process, which must have one thread; nil in the copy, its id in the original.
+    /// Forks this process, which must have only one thread. Returns nil in the child and the child's PID in the parent.
     package static func fork() throws(SyscallError) -> Int32? {
         let pid = try checked(martlet_fork(), call: "fork")
         return pid == 0 ? nil : pid
     }
 
-    /// Leads a session of its own, away from the terminal.
+    /// Starts a new session, which detaches the process from its terminal.
     package static func leaveSession() { _ = setsid() }
 
     /// Points standard input, output and error to a descriptor.
@@ -63,6 +63,6 @@ package enum CurrentProcess {
         return String(cString: text)
     }
 
-    /// Ends it without running exit handlers.
+    /// Exits the process without running exit handlers.
     package static func exit(_ status: Int32) -> Never { _exit(status) }
 }

@@ -1,10 +1,9 @@
 internal import CLinux
 internal import Glibc
 
-/// An open file descriptor, closed when the last reference goes.
+/// An open file descriptor that is closed when the last reference is released.
 ///
-/// It holds nothing but the number, so it may cross threads; whoever reads or writes through it from several threads
-/// gets what the kernel gives.
+/// It holds only the number, so threads may share it. Concurrent reads and writes have the kernel's semantics.
 package final class Descriptor: Sendable {
     /// The number, valid as long as this object lives.
     package let number: Int32
@@ -54,7 +53,7 @@ package final class Descriptor: Sendable {
         self.init(takingOwnership: try checked(number, call: "openat2", object: path))
     }
 
-    /// Reads what is there, up to the buffer's size; 0 at the end.
+    /// Reads the available bytes into the buffer and returns their number, or 0 at EOF.
     package func read(into buffer: UnsafeMutableRawBufferPointer) throws(SyscallError) -> Int {
         let count = retried { Glibc.read(self.number, buffer.baseAddress, buffer.count) }
         guard count >= 0 else { throw SyscallError(call: "read", errno: Glibc.errno) }
@@ -72,14 +71,14 @@ package final class Descriptor: Sendable {
         }
     }
 
-    /// Writes what the kernel takes, which may be less than all.
+    /// Writes once and returns the number of bytes written, which may be less than all.
     package func write(_ buffer: UnsafeRawBufferPointer) throws(SyscallError) -> Int {
         let count = retried { Glibc.write(self.number, buffer.baseAddress, buffer.count) }
         guard count >= 0 else { throw SyscallError(call: "write", errno: Glibc.errno) }
         return count
     }
 
-    /// Writes what the kernel takes, which may be less than all.
+    /// Writes once and returns the number of bytes written, which may be less than all.
     package func write(_ bytes: ArraySlice<UInt8>) throws(SyscallError) -> Int {
         var outcome: Result<Int, SyscallError> = .success(0)
         bytes.withUnsafeBytes { buffer in
@@ -95,7 +94,7 @@ package final class Descriptor: Sendable {
         }
     }
 
-    /// Writes all of it; for blocking descriptors.
+    /// Writes all of the bytes. The descriptor must be blocking.
     package func writeAll(_ buffer: UnsafeRawBufferPointer) throws(SyscallError) {
         var rest = buffer
         while !rest.isEmpty {
@@ -104,7 +103,7 @@ package final class Descriptor: Sendable {
         }
     }
 
-    /// Writes all of it; for blocking descriptors.
+    /// Writes all of the bytes. The descriptor must be blocking.
     package func writeAll(_ bytes: [UInt8]) throws(SyscallError) {
         var failure: SyscallError?
         bytes.withUnsafeBytes { buffer in
@@ -123,7 +122,7 @@ package final class Descriptor: Sendable {
         guard retried({ fsync(self.number) }) == 0 else { throw SyscallError(call: "fsync", errno: Glibc.errno) }
     }
 
-    /// Starts writeback of what was written so far, and does not wait: a later sync has that much less to wait for.
+    /// Starts writeback of the data written so far without waiting, so that a later sync is faster.
     package func startWriteback() { martlet_start_writeback(self.number) }
 
     /// Makes everything written to its file system durable (syncfs(2)).
@@ -139,7 +138,7 @@ package final class Descriptor: Sendable {
         return true
     }
 
-    /// Takes the file's lock, waiting for others to let it go: the exclusive one, or one that many may share.
+    /// Waits for the file's exclusive or shared lock and takes it.
     package func lockWaiting(shared: Bool = false) throws(SyscallError) {
         guard retried({ flock(self.number, shared ? LOCK_SH : LOCK_EX) }) == 0 else {
             throw SyscallError(call: "flock", errno: Glibc.errno)
@@ -153,7 +152,7 @@ package final class Descriptor: Sendable {
         self.init(takingOwnership: copy)
     }
 
-    /// Another number for the same open file, which the caller closes: for libraries that take descriptors over.
+    /// Returns a duplicate descriptor that the caller must close, for libraries that take ownership of descriptors.
     package func duplicate() throws(SyscallError) -> Int32 {
         let number = retried { fcntl(self.number, F_DUPFD_CLOEXEC, 3) }
         guard number >= 0 else { throw SyscallError(call: "fcntl", errno: Glibc.errno) }

@@ -1,6 +1,6 @@
 internal import Glibc
 
-/// A device of the host, by its file.
+/// A device file of the host.
 package struct DeviceNode: Hashable, Sendable {
     package var path: String
     package var isBlock: Bool
@@ -34,7 +34,8 @@ package struct DeviceNode: Hashable, Sendable {
         return self.all(below: path)
     }
 
-    /// The devices below a directory, without those that a container gets anew: terminals, queues and shared memory.
+    /// Returns the devices below a directory, except the terminals, queues and shared memory that each container has
+    /// for itself.
     package static func all(below directory: String) -> [DeviceNode] {
         let skipped: Set<String> = ["pts", "shm", "fd", "mqueue", ".lxc", ".lxd-mounts", ".udev", "console"]
         return ((try? Files.names(in: directory)) ?? []).filter { !skipped.contains($0) }.flatMap { name in

@@ -2,9 +2,9 @@ internal import Glibc
 
 /// The disk usage of a directory tree.
 package struct DirectoryUsage: Hashable, Sendable {
-    /// Blocks in use, so a sparse file counts what is written of it.
+    /// The bytes in allocated blocks, so the holes of a sparse file do not count.
     package var bytes: Int64 = 0
-    /// Files of every kind; one with several names counts once for each.
+    /// The number of files of every type. A file with several hard links counts once per link.
     package var inodes: Int64 = 0
 
     /// No usage.
@@ -15,15 +15,15 @@ package struct DirectoryUsage: Hashable, Sendable {
 
     /// A directory whose parts are being measured.
     private struct Level {
-        /// Nil where too many are open: it is found again as what the one below has above it.
+        /// The open directory; nil if too many are open. It is then reopened as `..` of its child.
         var directory: Descriptor?
         var inode: UInt64
         /// Directories in it that are still to be measured.
         var rest: [FileName] = []
     }
 
-    /// Measures a tree of any depth, following no link and crossing no mount point. Blocking. What vanishes meanwhile
-    /// does not count, nor does a path that is not there.
+    /// Measures a tree of any depth without following links or crossing mount points. Blocks. Files that vanish
+    /// meanwhile do not count, and a missing path has no usage.
     package static func of(_ path: String) -> DirectoryUsage {
         var usage = DirectoryUsage()
         guard let root = try? Descriptor(path: path, [.readOnly, .directory, .noFollow]),
@@ -41,7 +41,7 @@ package struct DirectoryUsage: Hashable, Sendable {
                 continue
             }
             levels.removeLast()
-            // One that was moved meanwhile leads elsewhere: its own and those up to the next that is open are given up.
+            // If a directory was moved meanwhile, `..` leads elsewhere: skip the levels up to the next open one.
             while let above = levels.last {
                 if let directory = above.directory ?? Self.parent(of: here, inode: above.inode) {
                     here = directory
@@ -58,7 +58,7 @@ package struct DirectoryUsage: Hashable, Sendable {
         return parent.flatMap { Files.identity(of: $0)?.inode == inode ? $0 : nil }
     }
 
-    /// Counts what is in a directory itself.
+    /// Counts the direct entries of a directory and returns the level that lists its subdirectories.
     private mutating func add(_ directory: Descriptor, device: UInt64, isKept: Bool) -> Level {
         var level = Level(directory: isKept ? directory : nil, inode: Files.identity(of: directory)?.inode ?? 0)
         for name in (try? FileName.all(in: directory)) ?? [] {

@@ -1,9 +1,9 @@
 internal import Glibc
 
-/// A name in a directory as the disk has it. It may be any bytes, while `String` would put U+FFFD for those that are
-/// not UTF-8, which names another file or none.
+/// The raw bytes of a directory entry's name. A `String` would replace invalid UTF-8 with U+FFFD, and so name another
+/// file or none.
 package struct FileName {
-    /// With the zero at its end.
+    /// The name, including the terminating zero.
     let bytes: [CChar]
 
     init(_ text: String) { self.bytes = Array(text.utf8CString) }
@@ -12,7 +12,7 @@ package struct FileName {
         self.bytes = Array(UnsafeBufferPointer(start: pointer, count: strlen(pointer) + 1))
     }
 
-    /// For errors.
+    /// The name as text, for error messages.
     var text: String { String(decoding: self.bytes.dropLast().map(UInt8.init(bitPattern:)), as: UTF8.self) }
 
     /// The names in a directory, without `.` and `..`, in no order.

@@ -1,11 +1,11 @@
 internal import Glibc
 
-/// Tells one content of a file from the next without reading it: differs once the file was written or replaced.
+/// A fingerprint of a file's metadata. It changes when the file is written or replaced, and needs no read of the file.
 package struct FileVersion: Hashable, Sendable {
     private let device: UInt64
     private let inode: UInt64
     private let size: Int64
-    /// Of the last change of status, which unlike that of modification no program can set.
+    /// The seconds of the status change time (ctime), which, unlike the modification time, no program can set.
     private let seconds: Int
     private let nanoseconds: Int
 

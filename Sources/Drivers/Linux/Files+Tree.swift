@@ -5,8 +5,8 @@ extension Files {
     /// depth exhausts the stack or the descriptors.
     private static let openMax = 64
 
-    /// Removes a directory with everything in it, following no link and crossing no mount point: what is mounted inside
-    /// makes it fail with `EBUSY` rather than be emptied. A path that is gone is no error.
+    /// Recursively removes a path without following links or crossing mount points. A mount inside is not emptied: the
+    /// call fails with `EBUSY`. A missing path is not an error.
     package static func removeTree(_ path: String) throws(SyscallError) {
         guard let kind = Self.kind(of: path) else { return }
         guard kind == .directory else { return try Self.remove(path) }
@@ -15,12 +15,12 @@ extension Files {
         try Self.removeTree(named: String(path[start...]), in: parent)
     }
 
-    /// Removes a name below an open directory.
+    /// Recursively removes an entry of an open directory.
     package static func removeTree(named name: String, in parent: Descriptor) throws(SyscallError) {
         let name = FileName(name)
         if try Self.unlink(name, in: parent) { return }
         let top = try Descriptor(in: parent, name: name, [.readOnly, .directory, .noFollow])
-        // What was moved up is in the top's next list.
+        // Subtrees that were moved up to the top are removed in the next pass.
         while try Self.empty(top, top: top, depth: 1) {}
         guard try Self.unlink(name, in: parent) else {
             throw SyscallError(call: "unlinkat", object: name.text, errno: ENOTEMPTY)
@@ -32,7 +32,7 @@ extension Files {
         var hasMoved = false
         for name in try FileName.all(in: directory) where try !Self.unlink(name, in: directory) {
             if depth == Self.openMax {
-                // Nobody who filled the tree can have foreseen the name.
+                // The name is random, so whoever filled the tree cannot have taken it.
                 let new = FileName("\(UInt64.random(in: 0...UInt64.max))")
                 guard renameat(directory.number, name.bytes, top.number, new.bytes) == 0 else {
                     throw SyscallError(call: "renameat", object: name.text, errno: Glibc.errno)
@@ -55,7 +55,7 @@ extension Files {
         guard Glibc.errno == EISDIR || Glibc.errno == EPERM else {
             throw SyscallError(call: "unlinkat", object: name.text, errno: Glibc.errno)
         }
-        // The kernel looks for mounts before it looks inside. The device would not tell a bind mount of the same disk.
+        // The kernel checks for a mount before emptiness. Comparing devices would miss a bind mount of the same disk.
         if unlinkat(parent.number, name.bytes, AT_REMOVEDIR) == 0 || Glibc.errno == ENOENT { return true }
         guard Glibc.errno == ENOTEMPTY || Glibc.errno == EEXIST else {
             throw SyscallError(call: "unlinkat", object: name.text, errno: Glibc.errno)

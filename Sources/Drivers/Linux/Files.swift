@@ -12,7 +12,7 @@ package enum Files {
         try Self.read(try Descriptor(path: path, .readOnly), path, upTo: limit)
     }
 
-    /// All that is left of an open file, whose path is only told in errors.
+    /// Reads an open file to its end. `path` is used only in errors.
     package static func read(
         _ file: Descriptor,
         _ path: String,
@@ -42,9 +42,8 @@ package enum Files {
         try file.writeAll(bytes)
     }
 
-    /// Replaces a file so that a reader, or a crash at any instant, sees the old or the new content and nothing
-    /// between.
-    /// `durable` also survives the loss of power.
+    /// Replaces a file atomically: a reader sees either the old or the new content, even after a crash. With `durable`,
+    /// the result also survives a power loss.
     package static func replace(
         _ path: String,
         with bytes: [UInt8],
@@ -58,14 +57,14 @@ package enum Files {
             if durable { try file.sync() }
             try Self.rename(temporary, to: path)
         } catch {
-            // On a full disk the part would keep others from writing.
+            // On a full disk, the partial file would keep others from writing.
             try? Self.remove(temporary)
             throw error
         }
         if durable { try Descriptor(path: Self.parent(path), [.readOnly, .directory]).sync() }
     }
 
-    /// Makes a symbolic link, or turns the one there is, in one step.
+    /// Atomically creates or replaces a symbolic link.
     package static func replaceLink(_ path: String, with target: String) throws(SyscallError) {
         let temporary = path + ".new"
         try Self.remove(temporary)
@@ -93,8 +92,8 @@ package enum Files {
         throw SyscallError(call: "mkdir", object: path, errno: Glibc.errno)
     }
 
-    /// Makes a directory as `makeDirectories` does, with exactly this mode: whatever the umask or, of one that exists,
-    /// an earlier maker left open is closed.
+    /// Creates a directory as `makeDirectories` does, then sets exactly this mode, whatever the umask or an existing
+    /// directory's mode is.
     package static func makeRestricted(_ path: String, mode: UInt32 = 0o700) throws(SyscallError) {
         try Self.makeDirectories(path, mode: mode)
         try Self.setMode(path, mode)
@@ -105,7 +104,7 @@ package enum Files {
         try FileName.all(in: directory).map(\.text).sorted()
     }
 
-    /// The names of the directories in a directory, sorted. Links to directories are none.
+    /// Returns the sorted names of a directory's subdirectories. Links to directories are left out.
     package static func subdirectories(of directory: String) throws(SyscallError) -> [String] {
         // Most file systems tell the type in the listing, which spares an lstat for each of a cgroup's many files.
         let candidates = try FileName.all(in: directory) { $0 == DT_DIR || $0 == DT_UNKNOWN }
@@ -175,7 +174,7 @@ package enum Files {
         throw SyscallError(call: "lchown", object: path, errno: Glibc.errno)
     }
 
-    /// chmod(2): mkdir(2) and open(2) take the umask off a mode, this does not.
+    /// Sets the mode with chmod(2), which, unlike mkdir(2) and open(2), does not apply the umask.
     package static func setMode(_ path: String, _ mode: UInt32) throws(SyscallError) {
         guard chmod(path, mode) != 0 else { return }
         throw SyscallError(call: "chmod", object: path, errno: Glibc.errno)

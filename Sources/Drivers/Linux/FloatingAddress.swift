@@ -1,9 +1,9 @@
 package import Core
 internal import Glibc
 
-/// An IP address that moves between the machines of one link.
+/// A virtual IP address that moves between the machines of one link.
 ///
-/// It is added with a lifetime, so that the kernel takes it away from a holder that was killed or stopped.
+/// It is added with a lifetime, so that the kernel removes it if the process that holds it is killed or stopped.
 package struct FloatingAddress: Sendable {
     private let address: IPAddress
     private let link: HostLinks.Link

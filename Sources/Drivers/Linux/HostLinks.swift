@@ -5,21 +5,21 @@ package import Core
 package struct HostLinks: Hashable, Sendable {
     /// One link.
     package struct Link: Hashable, Sendable {
-        /// It is switched on.
+        /// True if the link is administratively up (`IFF_UP`).
         package var isUp: Bool
         /// The bridge that it is a port of.
         package var bridge: String?
         /// The maximum transmission unit, in bytes.
         package var mtu = 0
-        /// Its addresses.
+        /// The link's IP addresses.
         package var addresses: Set<String> = []
-        /// The same, each with the length of its network's prefix.
+        /// The link's IP addresses with their prefix lengths.
         package var networks: Set<CIDR> = []
         var index: UInt32 = 0
         var mac: [UInt8] = []
     }
 
-    /// By their names.
+    /// The links by name.
     package private(set) var links: [String: Link] = [:]
     /// The addresses that the machine has itself.
     package private(set) var addresses: Set<String> = []
@@ -29,7 +29,7 @@ package struct HostLinks: Hashable, Sendable {
         self.links.values.first { $0.addresses.contains(address) }
     }
 
-    /// Asks the kernel.
+    /// Reads the links and addresses from the kernel.
     package init() throws(SyscallError) {
         var names: [UInt32: String] = [:]
         var bridges: [String: UInt32] = [:]

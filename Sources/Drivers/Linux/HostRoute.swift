@@ -1,7 +1,7 @@
 package import Core
 internal import Glibc
 
-/// A route of the main table that leads by a gateway. Its protocol number tells it from the routes of other programs.
+/// A route via a gateway in the main table. Its protocol number distinguishes it from the routes of other programs.
 package struct HostRoute: Hashable, Sendable {
     /// The network that it leads to.
     package let destination: CIDR

@@ -2,10 +2,10 @@ package import Core
 internal import Glibc
 
 extension IPAddress {
-    /// The source address of packets to this one; nil without a route. Of IPv6 a lasting one is preferred to a
+    /// The source address of packets to this address; nil without a route. For IPv6, a public address is preferred to a
     /// temporary one (RFC 5014).
     ///
-    /// A datagram socket that is connected has an address of its own, and nothing is sent.
+    /// Connecting a datagram socket makes the kernel choose the source address without sending anything.
     package var localSource: IPAddress? {
         guard let socket = self.socket(SOCK_DGRAM) else { return nil }
         // IPV6_ADDR_PREFERENCES: IPV6_PREFER_SRC_PUBLIC.

@@ -1,10 +1,10 @@
 /// The ID mapping between a user namespace and the host (user_namespaces(7)).
 package struct IdentityMap: Hashable, Sendable {
-    /// Ids that follow one another on both sides.
+    /// A contiguous range of IDs in the namespace and on the host.
     package struct Range: Hashable, Sendable {
-        /// The first one inside.
+        /// The first ID inside the namespace.
         package var inside: UInt32
-        /// The host's for it.
+        /// The host ID that `inside` maps to.
         package var host: UInt32
         package var count: UInt32
 
@@ -23,7 +23,7 @@ package struct IdentityMap: Hashable, Sendable {
         self.groups = groups
     }
 
-    /// The host's user and group for those that are root inside; nil where there is none.
+    /// The host's user and group IDs of the namespace's root; nil if root is not mapped.
     package var root: (user: UInt32, group: UInt32)? {
         guard let user = self.users.first(where: { $0.inside == 0 && $0.count > 0 }),
             let group = self.groups.first(where: { $0.inside == 0 && $0.count > 0 })
@@ -31,7 +31,7 @@ package struct IdentityMap: Hashable, Sendable {
         return (user.host, group.host)
     }
 
-    /// As `/proc/<pid>/uid_map` takes it.
+    /// Formats ranges for `/proc/<pid>/uid_map`.
     static func text(_ ranges: [Range]) -> String {
         ranges.map { "\($0.inside) \($0.host) \($0.count)\n" }.joined()
     }

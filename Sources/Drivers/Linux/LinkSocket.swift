@@ -11,7 +11,7 @@ package struct LinkSocket: Sendable {
     private let descriptor: Descriptor
     private let index: UInt32
 
-    /// Opens a socket that receives the frames of one EtherType from other stations; none with 0.
+    /// Opens a socket that receives other stations' frames of one EtherType. With 0, it receives nothing.
     package init(on link: HostLinks.Link, receiving etherType: UInt16 = 0) throws(SyscallError) {
         let number = socket(AF_PACKET, Int32(SOCK_DGRAM.rawValue | SOCK_CLOEXEC.rawValue | SOCK_NONBLOCK.rawValue), 0)
         guard number >= 0 else { throw SyscallError(call: "socket", object: "packet", errno: errno) }
@@ -39,7 +39,7 @@ package struct LinkSocket: Sendable {
         return nil
     }
 
-    /// Lends a `struct sockaddr_ll`.
+    /// Calls `body` with a `struct sockaddr_ll`.
     private func withAddress<Result>(
         _ station: [UInt8],
         etherType: UInt16,

@@ -1,7 +1,7 @@
 internal import CLinux
 internal import Glibc
 
-/// The kernel itself.
+/// The implementation of `SystemCalls` that calls the Linux kernel.
 package struct LinuxSystemCalls: SystemCalls {
     package init() {}
 
@@ -92,7 +92,7 @@ package struct LinuxSystemCalls: SystemCalls {
             if error.isNotFound { return }
             throw error
         }
-        // Its files go with it; only directories have to be removed, children first.
+        // A cgroup's files vanish with it, so only directories have to be removed, children first.
         for name in names { try self.removeCgroup(path + "/" + name) }
         guard rmdir(path) != 0, Glibc.errno != ENOENT else { return }
         throw SyscallError(call: "rmdir", object: path, errno: Glibc.errno)

@@ -2,8 +2,8 @@ internal import CLinux
 
 /// Connections to a pod's own loopback addresses.
 package enum LoopbackSocket {
-    /// Connects to a port as a process in the network namespace at `path` would; nil: in the caller's own. Blocks, up
-    /// to the time limit; the result does not.
+    /// Connects to a loopback port in the network namespace at `path`, or in the caller's if `path` is nil. The call
+    /// blocks up to the timeout; the returned socket is non-blocking.
     package static func connect(
         port: UInt16,
         isIPv6: Bool,

@@ -1,4 +1,4 @@
-/// One mount to make: what mount(2) needs.
+/// The arguments of one mount(2) call.
 package struct Mount: Hashable, Sendable {
     /// A device, a directory, or a word for file systems without one.
     package var source: String

@@ -1,8 +1,8 @@
 internal import Glibc
 
 extension MountFlags {
-    /// The options of the mount that a path lies in which nobody may take off in another user namespace: whoever mounts
-    /// the path there for reading only has to repeat them (mount_namespaces(7)).
+    /// Returns the options of a path's mount that are locked in another user namespace. A read-only mount of the path
+    /// in such a namespace must repeat them (mount_namespaces(7)).
     package static func lockedOptions(of path: String) throws(SyscallError) -> [String] {
         var status = statvfs()
         guard statvfs(path, &status) == 0 else {

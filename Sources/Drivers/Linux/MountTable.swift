@@ -5,23 +5,23 @@ package struct MountTable: Sendable {
         /// The directory of the file system that is mounted.
         package var root: String
         package var target: String
-        /// As in `mount -t`.
+        /// The file system type, as in `mount -t`.
         package var type: String
         package var source: String
         /// Options of this mount.
         package var options: [String]
         /// Options of the file system, which name the controllers of a cgroup v1 hierarchy.
         package var superOptions: [String]
-        /// The peer group that it shares mounts with.
+        /// True if the mount has shared propagation, that is, if it belongs to a peer group.
         package var isShared: Bool
     }
 
-    /// In the order of mounting, as the kernel lists them.
+    /// The mounts in the kernel's order, which is the order of mounting.
     package var entries: [Entry]
 
     package init(entries: [Entry]) { self.entries = entries }
 
-    /// Lines that do not have the documented shape are skipped: the kernel writes none.
+    /// Parses the text of `mountinfo`. Malformed lines, which the kernel never writes, are skipped.
     package init(parsing text: [UInt8]) {
         self.entries = text.split(separator: UInt8(ascii: "\n")).compactMap(Self.entry)
     }
@@ -31,9 +31,9 @@ package struct MountTable: Sendable {
         self.entries.filter { $0.target == directory || $0.target.hasPrefix(directory + "/") }
     }
 
-    /// `36 35 98:0 /root /target rw,noatime shared:1 - ext3 /dev/root rw,errors=continue`
+    /// Parses a line such as `36 35 98:0 /root /target rw,noatime shared:1 - ext3 /dev/root rw,errors=continue`.
     private static func entry(_ line: ArraySlice<UInt8>) -> Entry? {
-        // On bytes, as a node has hundreds of mounts, and looks at them with every pod that ends.
+        // This parses bytes for speed: a node has hundreds of mounts and reads them whenever a pod ends.
         let fields = line.split(separator: UInt8(ascii: " "))
         guard let dash = fields.firstIndex(where: { $0.elementsEqual("-".utf8) }), dash >= 6, fields.count >= dash + 3
         else { return nil }

@@ -1,11 +1,11 @@
-/// The namespaces that a pod's containers share, to be made and kept alive by files rather than by a process.
+/// A request to create the namespaces that a pod's containers share. Bind-mounted files keep them alive, not a process.
 package struct NamespacePin: Hashable, Sendable {
     /// A kind of namespace that can be pinned.
     package enum Kind: String, CaseIterable, Sendable {
         case network = "net"
         case ipc
         case uts
-        /// The others that are made with it belong to it.
+        /// The user namespace, which owns the other namespaces that are created with it.
         case user
 
         /// The `CLONE_NEW…` flag.
@@ -30,14 +30,14 @@ package struct NamespacePin: Hashable, Sendable {
             self.value = value
         }
 
-        /// A name with dots between its components. Whichever of dot and slash comes first in it separates them, as for
-        /// sysctl(8): `net/ipv4/conf/eth0.1/x` is `net.ipv4.conf.eth0/1.x`.
+        /// Converts a sysctl name to its dotted form. As in sysctl(8), the first dot or slash in the name determines
+        /// the separator: `net/ipv4/conf/eth0.1/x` becomes `net.ipv4.conf.eth0/1.x`.
         package static func dotted(_ name: String) -> String {
             guard name.first(where: { $0 == "." || $0 == "/" }) == "/" else { return name }
             return String(name.map { $0 == "." ? "/" : $0 == "/" ? "." : $0 })
         }
 
-        /// Its file. A dot separates components; a slash inside a name stands for a dot (as sysctl(8) has it).
+        /// The parameter's file. As in sysctl(8), a dot in the name separates components and a slash stands for a dot.
         package var path: String {
             "/proc/sys/" + String(self.name.map { $0 == "." ? "/" : $0 == "/" ? "." : $0 })
         }
@@ -50,9 +50,9 @@ package struct NamespacePin: Hashable, Sendable {
     package var paths: [Kind: String]
     /// The host name of a new UTS namespace.
     package var hostname: String?
-    /// The ids of a new user namespace: there is one exactly where there are these.
+    /// The ID mappings of the new user namespace. They are set if and only if one is requested.
     package var identities: IdentityMap?
-    /// Set from inside, before anything runs there.
+    /// The sysctls to set inside the namespaces before anything runs there.
     package var parameters: [Parameter]
 
     package init(

@@ -1,6 +1,6 @@
 internal import Glibc
 
-/// Asks the kernel by netlink(7), without a process: what links, addresses and nftables rules there are.
+/// A netlink(7) client that queries links, addresses and nftables rules without starting a process.
 package enum Netlink {
     /// A netlink protocol family.
     package enum Family: Int32, Sendable {
@@ -10,12 +10,12 @@ package enum Netlink {
     }
 
     private static let headerBytes = 16
-    /// The kernel's parts of a dump are no longer than 32 KiB.
+    /// The receive buffer's size. The kernel sends a dump in parts of at most 32 KiB.
     private static let bufferBytes = 65_536
     private static let request: UInt16 = 1
     private static let acknowledgement: UInt16 = 4
     private static let dump: UInt16 = 0x300
-    /// The objects changed while they were told.
+    /// The flag that says that the objects changed during a dump (`NLM_F_DUMP_INTR`).
     private static let wasInterrupted: UInt16 = 0x10
     private static let (error, done): (UInt16, UInt16) = (2, 3)
     private static let attemptsMax = 5
@@ -43,7 +43,7 @@ package enum Netlink {
     }
 
     /// Hands each payload of a dump to `visit` as it comes, for dumps too long to keep.
-    /// - Returns: false if the objects changed meanwhile, so that some may have been left out or told twice.
+    /// - Returns: false if the objects changed meanwhile, so that some may have been left out or reported twice.
     @discardableResult
     package static func scan(
         _ family: Family,
@@ -67,8 +67,8 @@ package enum Netlink {
         }
     }
 
-    /// A socket that stays open between requests: closing one of netfilter waits for an RCU grace period after a
-    /// transaction that deleted something. For one task at a time.
+    /// A socket that stays open between requests, because closing a netfilter socket waits for an RCU grace period
+    /// after a transaction that deleted something. Use it from one task at a time.
     package final class Channel {
         private let socket: Descriptor
 
@@ -101,7 +101,7 @@ package enum Netlink {
                     rest = try Netlink.receive(from: self.socket, flags: Int32(MSG_DONTWAIT))[...]
                 } catch {
                     if error.wouldBlock { break }
-                    // More errors than the socket holds.
+                    // The kernel sent more errors than the socket's buffer holds.
                     guard error.errno == ENOBUFS else { throw error }
                     failure = failure ?? error
                     continue
@@ -139,7 +139,7 @@ package enum Netlink {
         if number < 0 { throw SyscallError(call: "recv", object: "netlink", errno: 0 &- number) }
     }
 
-    /// Nil when the objects changed meanwhile. Each has a socket of its own, so that no answer is taken for another's.
+    /// Sends a request once, on its own socket so that replies cannot mix. Returns nil if a dump was interrupted.
     private static func attempt(
         _ family: Family,
         type: UInt16,
@@ -167,7 +167,7 @@ package enum Netlink {
     private static func open(_ family: Family) throws(SyscallError) -> Descriptor {
         let number = socket(AF_NETLINK, Int32(SOCK_RAW.rawValue | SOCK_CLOEXEC.rawValue), family.rawValue)
         guard number >= 0 else { throw SyscallError(call: "socket", object: "netlink", errno: errno) }
-        // The kernel answers while it is asked. A lost answer must not block for ever.
+        // The kernel replies while it handles the request. A lost reply must not block for ever.
         var timeout = timeval(tv_sec: 1, tv_usec: 0)
         setsockopt(number, SOL_SOCKET, SO_RCVTIMEO, &timeout, socklen_t(MemoryLayout<timeval>.size))
         return Descriptor(takingOwnership: number)
@@ -216,12 +216,12 @@ package enum Netlink {
         return bytes + [UInt8](repeating: 0, count: -bytes.count & 3)
     }
 
-    /// A number in the machine's own order, as netlink has most.
+    /// Decodes a number in host byte order, which netlink uses for most numbers.
     package static func number(_ bytes: ArraySlice<UInt8>) -> UInt32 {
         bytes.reversed().reduce(0) { $0 << 8 | UInt32($1) }
     }
 
-    /// The bytes of a number in the machine's own order.
+    /// Encodes a number in host byte order.
     package static func bytes(_ number: some FixedWidthInteger) -> [UInt8] {
         withUnsafeBytes(of: number) { Array($0) }
     }
@@ -232,7 +232,7 @@ package struct NetlinkAttributes: Sequence, IteratorProtocol {
     /// The unread bytes.
     package private(set) var bytes: ArraySlice<UInt8>
 
-    /// The attributes that begin here.
+    /// Creates an iterator over the attributes in `bytes`.
     package init(_ bytes: ArraySlice<UInt8>) { self.bytes = bytes }
 
     package mutating func next() -> (type: UInt16, value: ArraySlice<UInt8>)? {

@@ -26,7 +26,7 @@ package struct Poller {
         return self.requests.count - 1
     }
 
-    /// Blocks until something is ready or the time is over (negative: without end); answers how many are ready.
+    /// Blocks until a descriptor is ready or the timeout passes (negative: no timeout). Returns the number ready.
     @discardableResult
     package mutating func wait(milliseconds: Int32 = -1) throws(SyscallError) -> Int {
         let count = retried { poll(&self.requests, nfds_t(self.requests.count), milliseconds) }

@@ -1,7 +1,7 @@
 internal import Core
 internal import Glibc
 
-/// Tries whether a server could listen at a port.
+/// Checks whether a server could listen on a port.
 package enum PortCheck {
     /// A port's transport protocol.
     package enum Transport: String, CaseIterable, Sendable {
@@ -11,7 +11,7 @@ package enum PortCheck {
 
     /// The reason why a port cannot be bound.
     package enum Problem: Equatable, Sendable, CustomStringConvertible {
-        /// By whom, as far as `/proc` tells.
+        /// The port is in use. The holder is nil if `/proc` does not show it.
         case taken(port: Int, by: PortHolder?)
         case foreignAddress(String)
         case forRootOnly(port: Int)
@@ -37,7 +37,7 @@ package enum PortCheck {
         }
     }
 
-    /// Listens at a port for a moment; nil when that works.
+    /// Briefly listens on a port and returns the problem, or nil if there is none.
     /// - Parameter host: an IP address.
     package static func problem(_ transport: Transport, host: String, port: Int) -> Problem? {
         guard let address = IPAddress(host) else { return .foreignAddress(host) }
@@ -47,7 +47,7 @@ package enum PortCheck {
         var isReused: Int32 = 1
         setsockopt(socket.number, SOL_SOCKET, SO_REUSEADDR, &isReused, socklen_t(MemoryLayout<Int32>.size))
         let bound = address.withSocketAddress(port: port) { bind(socket.number, $0, $1) }
-        // With addresses that are used again only listen(2) tells of another listener.
+        // With SO_REUSEADDR, only listen(2) reveals another listener.
         guard bound == 0, transport == .udp || listen(socket.number, 1) == 0 else {
             return Problem(errno: Glibc.errno, transport, host: host, port: port)
         }

@@ -1,9 +1,9 @@
 internal import CLinux
 internal import Glibc
 
-/// A process that is not a child, held by a pidfd so that its number cannot come to mean another.
+/// A handle to a process that is not a child. It holds a pidfd, so it is safe against PID reuse.
 package struct ProcessHandle: Sendable {
-    /// The pidfd; it reads when the process has ended.
+    /// The pidfd. It becomes readable when the process has exited.
     package let descriptor: Descriptor
 
     /// Nil when there is no such process.
@@ -20,7 +20,7 @@ package struct ProcessHandle: Sendable {
         try checked(result, call: "pidfd_send_signal")
     }
 
-    /// Waits for its end; false when the time is over first.
+    /// Waits for the process to exit. Returns false on timeout.
     package func waitForExit(milliseconds: Int32) throws(SyscallError) -> Bool {
         var poller = Poller()
         let position = poller.add(self.descriptor, for: .reading)

@@ -4,7 +4,7 @@ internal import CLinux
 package struct ProjectQuota: Sendable {
     private let fileSystem: Descriptor
 
-    /// Nil where the file system of the directory has none, or this process may not use them.
+    /// Returns nil if the directory's file system has no project quotas, or this process may not use them.
     package init?(directory: String) {
         guard let opened = try? Descriptor(path: directory, [.readOnly, .directory]) else { return nil }
         self.fileSystem = opened

@@ -1,10 +1,10 @@
 internal import Glibc
 internal import Synchronization
 
-/// Lets every key of the terminal through as it is: no echo, no lines, no signals.
+/// The terminal's raw mode, which passes every key through: no echo, no line editing and no signals.
 ///
-/// There is one terminal a process, and it outlives the process: what it was like before comes back with `leave()`, and
-/// if nobody called that, when the process exits.
+/// A process has one terminal, which outlives it. The previous settings are restored by `leave()`, or else when the
+/// process exits.
 package enum RawMode {
     private struct Saved {
         var number: Int32
@@ -12,10 +12,10 @@ package enum RawMode {
     }
 
     private static let saved = Mutex<Saved?>(nil)
-    /// Set once, on first use.
+    /// Registers the exit handler, once, on first use.
     private static let exitHandler: Bool = atexit { RawMode.leave() } == 0
 
-    /// Changes the terminal over. What it already is stays what `leave()` goes back to.
+    /// Switches the terminal to raw mode. If it is called twice, `leave()` restores the settings before the first call.
     package static func enter(_ number: Int32) throws(SyscallError) {
         var settings = termios()
         guard tcgetattr(number, &settings) == 0 else { throw SyscallError(call: "tcgetattr", errno: Glibc.errno) }
@@ -30,7 +30,7 @@ package enum RawMode {
         }
     }
 
-    /// Makes the terminal again what it was; without an `enter` before, nothing.
+    /// Restores the terminal's settings. Does nothing without an earlier `enter`.
     package static func leave() {
         let before = Self.saved.withLock { saved in
             defer { saved = nil }

@@ -1,7 +1,7 @@
 internal import CLinux
 
-/// For a program of one thread that is parent to processes it did not start: signals arrive through a descriptor, and
-/// every child that ends is collected.
+/// A subreaper for a single-threaded program that adopts processes which it did not start. Signals arrive through a
+/// descriptor, and every child that exits is reaped.
 package struct Reaper {
     /// A child that has ended.
     package struct Exit: Hashable, Sendable {
@@ -15,7 +15,7 @@ package struct Reaper {
         }
     }
 
-    /// Reads when one of the signals is pending.
+    /// The signalfd. It becomes readable when one of the signals is pending.
     package let descriptor: Descriptor
 
     /// Blocks the signals and makes this process the parent of its descendants' orphans.

@@ -11,7 +11,7 @@ package enum Signal {
     package static let child: Int32 = SIGCHLD
     package static let windowChange: Int32 = SIGWINCH
 
-    /// Writes to a pipe or socket without a reader fail with an error instead of ending the process.
+    /// Ignores SIGPIPE, so that a write to a pipe or socket without a reader fails instead of ending the process.
     package static func ignoreBrokenPipes() { Self.ignore([SIGPIPE]) }
 
     /// Ignores signals from now on.

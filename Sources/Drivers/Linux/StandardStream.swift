@@ -7,7 +7,7 @@ package enum StandardStream {
         try Files.read(Descriptor(duplicating: STDIN_FILENO), "standard input", upTo: .max)
     }
 
-    /// Writes all of it to standard output (1) or standard error (2); what cannot be written is lost.
+    /// Writes all bytes to standard output (1) or standard error (2). Write errors are ignored.
     package static func write(_ bytes: [UInt8], to number: Int32) {
         var rest = bytes[...]
         while !rest.isEmpty {

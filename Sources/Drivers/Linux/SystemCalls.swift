@@ -4,10 +4,10 @@
 /// All calls block for as long as the kernel takes; callers on the cooperative pool or an event loop go through a
 /// thread of their own.
 package protocol SystemCalls: Sendable {
-    /// mount(2). A read-only bind mount, which the kernel makes in two steps, is made in both.
+    /// Calls mount(2). For a read-only bind mount, it makes both of the calls that the kernel needs.
     func mount(_ mount: Mount) throws(SyscallError)
-    /// Binds a directory with what is mounted below, or a file, so that processes of a user namespace see the owners
-    /// that are on the disk.
+    /// Creates an ID-mapped bind mount of a file, or of a directory with its submounts, so that processes in a user
+    /// namespace see the owners that are on the disk.
     /// - Parameter namespace: the file that holds the user namespace.
     func bind(_ source: String, to target: String, mappedBy namespace: String) throws(SyscallError)
     /// umount2(2) with `MNT_DETACH` and without following a link. Something not mounted is no error.

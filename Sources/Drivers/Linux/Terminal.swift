@@ -1,7 +1,7 @@
 internal import CLinux
 internal import Glibc
 
-/// Terminals, by either side.
+/// Operations on the master or slave side of a terminal.
 package enum Terminal {
     /// A terminal's size in characters.
     package struct Size: Hashable, Sendable {
@@ -17,7 +17,7 @@ package enum Terminal {
     /// True if the descriptor is a terminal.
     package static func isTerminal(_ number: Int32) -> Bool { isatty(number) == 1 }
 
-    /// The size of a terminal; nil for what is none.
+    /// Returns the size of a terminal; nil if the descriptor is not one.
     package static func size(of number: Int32) -> Size? {
         var size = Size(columns: 0, rows: 0)
         return martlet_terminal_size(number, &size.columns, &size.rows) == 0 ? size : nil

@@ -1,22 +1,23 @@
 internal import CLinux
 internal import Glibc
 
-/// A copy of a directory tree that somebody untrusted may change meanwhile: no link in it is followed, and no device
-/// opened. Owners, modes, times, extended attributes, holes and hard links are kept; sockets and devices are left out.
+/// Copies a directory tree that an untrusted process may change meanwhile. No link is followed and no device is opened.
+/// Owners, modes, times, extended attributes, holes and hard links are kept; sockets and devices are left out.
 package struct TreeCopy {
     /// The maximum depth of a tree. Each level holds two descriptors.
     private static let depthMax = 256
 
-    /// Holds a name for each copied file that has several: its inode's number in the source.
+    /// A scratch directory with a hard link to each copied file that has several links, named by its source inode.
     private let links: Descriptor
     private let isCancelled: () -> Bool
 
-    /// Fills the empty directory `target`, which nobody else may reach, blocking. `isCancelled` is asked between files.
+    /// Copies into the empty directory `target`, which nobody else may access. Blocks, and checks `isCancelled` between
+    /// files.
     package static func copy(_ source: String, to target: String, isCancelled: () -> Bool) throws(SyscallError) {
         let flags: OpenFlags = [.readOnly, .directory, .noFollow]
         let from = try Descriptor(path: source, flags)
         let to = try Descriptor(path: target, flags)
-        // Inside the target, since no hard link leads from one quota's project to another.
+        // The scratch directory is inside the target, since hard links cannot cross quota projects.
         let scratch = "\(target)/.links-\(UInt64.random(in: 0...UInt64.max))"
         try Files.makeDirectories(scratch, mode: 0o700)
         let links = try Descriptor(path: scratch, flags)
@@ -52,7 +53,7 @@ package struct TreeCopy {
     {
         var status = stat()
         try Self.check(fstat(handle.number, &status), call: "fstat", name: name)
-        // By the handle, so that it is the file that was looked at.
+        // Opening through the handle guarantees that this is the file that was examined.
         let path = "/proc/self/fd/\(handle.number)"
         switch status.st_mode & S_IFMT {
         case S_IFDIR:
@@ -94,7 +95,7 @@ package struct TreeCopy {
         try Self.check(result, call: "fchownat", name: name)
     }
 
-    /// The owner goes first: a new one takes set-user-id bits and capabilities off a file.
+    /// Copies a file's metadata. The owner is set first, because that clears set-user-ID bits and capabilities.
     private static func finish(_ copy: Descriptor, like source: Descriptor) throws(SyscallError) {
         var status = stat()
         guard fstat(source.number, &status) == 0, fchown(copy.number, status.st_uid, status.st_gid) == 0,

@@ -35,7 +35,7 @@ package struct TreeWriter {
     private var lastParent: (path: String, directory: Descriptor)?
     /// Filling a directory changes its time, so times of directories are set at the end.
     private var directoryTimes: [(path: String, modified: (seconds: Int, nanoseconds: Int))] = []
-    /// Directories that were made for what is in them, and that no entry has described.
+    /// The directories that were created implicitly as parents, and that have had no entry of their own.
     package private(set) var undescribed: TextSet = []
 
     /// Writes below an existing directory.
@@ -43,7 +43,7 @@ package struct TreeWriter {
         self.root = try Descriptor(path: path, [.directory])
     }
 
-    /// A directory; one that exists keeps its content and gets the attributes. The root belongs to whoever made it.
+    /// Creates a directory. An existing one keeps its content and gets the attributes. The root is left unchanged.
     package mutating func directory(_ path: String, _ attributes: Attributes) throws(SyscallError) {
         guard let (parent, name) = try self.place(path) else { return }
         try self.apply(attributes, to: try self.makeDirectory(name, in: parent, path).directory)
@@ -51,7 +51,7 @@ package struct TreeWriter {
         self.directoryTimes.append((path, attributes.modified))
     }
 
-    /// A new empty file, open for writing; `finish` gives it its attributes.
+    /// Creates an empty file and opens it for writing. `finish` sets its attributes.
     package mutating func file(_ path: String) throws(SyscallError) -> Descriptor {
         guard let (parent, name) = try self.place(path) else {
             throw SyscallError(call: "openat", object: path, errno: EISDIR)
@@ -73,7 +73,7 @@ package struct TreeWriter {
         guard futimens(file.number, times) == 0 else { throw Self.error("futimens", "") }
     }
 
-    /// A symbolic link, whatever it points to.
+    /// Creates a symbolic link. The target is not checked.
     package mutating func symbolicLink(
         _ path: String,
         to target: String,
@@ -85,7 +85,7 @@ package struct TreeWriter {
         try self.apply(attributes, toName: name, in: parent, path, changesMode: false)
     }
 
-    /// Another name of a file that an earlier entry made.
+    /// Creates a hard link to a file that an earlier entry made.
     package mutating func hardLink(_ path: String, to target: String) throws(SyscallError) {
         guard let (parent, name) = try self.place(path) else { return }
         guard let (targetParent, targetName) = try self.place(target, creates: false) else {
@@ -97,7 +97,7 @@ package struct TreeWriter {
         }
     }
 
-    /// A device, named pipe or socket; `mode` holds the type.
+    /// Creates a device, named pipe or socket; `mode` includes the file type.
     package mutating func node(
         _ path: String,
         mode: UInt32,
@@ -114,8 +114,8 @@ package struct TreeWriter {
         try self.apply(attributes, toName: name, in: parent, path, changesMode: true)
     }
 
-    /// Overlayfs' mark that a name of a lower layer is gone: a character device 0:0. What this tree itself has of that
-    /// name stays.
+    /// Creates an overlayfs whiteout (character device 0:0), which hides a name of the lower layers. An entry with that
+    /// name in this tree is kept.
     package mutating func whiteout(_ path: String) throws(SyscallError) {
         guard let (parent, name) = try self.place(path) else { return }
         let result = martlet_make_node(parent.number, name, S_IFCHR, 0, 0)
@@ -123,12 +123,12 @@ package struct TreeWriter {
             try checked(result, call: "mknodat", object: path)
             return
         }
-        // A directory would let those below show through.
+        // An existing directory must become opaque, or the lower layers would show through it.
         guard let directory = try? Descriptor(in: parent, name: name, [.directory, .noFollow]) else { return }
         try self.makeOpaque(directory, path)
     }
 
-    /// Overlayfs' mark that a directory shows nothing of the lower layers.
+    /// Marks a directory as opaque, so that overlayfs shows nothing of the lower layers in it.
     package mutating func opaque(_ path: String) throws(SyscallError) {
         try self.makeOpaque(try self.open(Self.parts(path).joined(separator: "/")), path)
     }
@@ -192,8 +192,7 @@ package struct TreeWriter {
         return directory
     }
 
-    /// Opens a directory, which is made where there is none. One that takes a deletion's place shows nothing of those
-    /// that were deleted.
+    /// Opens a directory, creating it if necessary. A directory that replaces a whiteout is made opaque.
     private func makeDirectory(
         _ name: String,
         in parent: Descriptor,
@@ -205,7 +204,7 @@ package struct TreeWriter {
             if let directory = try? Descriptor(in: parent, name: name, [.directory, .noFollow]) {
                 return (directory, false)
             }
-            // A file, a dangling link or a deletion is where a directory must be.
+            // A file, a dangling link or a whiteout is in the directory's place.
             var status = stat()
             isDeletion =
                 fstatat(parent.number, name, &status, AT_SYMLINK_NOFOLLOW) == 0
@@ -218,8 +217,7 @@ package struct TreeWriter {
         return (directory, isDeletion)
     }
 
-    /// Gives directories that no entry described what they are in the layers below: mode, owner, time and extended
-    /// attributes.
+    /// Copies mode, owner, time and extended attributes from the lower layers to implicitly created directories.
     /// - Parameters:
     ///   - directories: by their paths below the root.
     ///   - layers: other trees' roots, topmost first.
@@ -246,14 +244,14 @@ package struct TreeWriter {
         }
     }
 
-    /// The directory that is seen where layers lie upon each other; nil where there is none, or something else.
+    /// Returns the directory that is visible at `path` in stacked layers; nil if there is nothing or another file type.
     private static func topmost(_ path: String, in layers: [Descriptor]) throws(SyscallError) -> Descriptor? {
         for layer in layers {
             do throws(SyscallError) {
                 return try Descriptor(inRoot: layer, path: path, [.directory])
             } catch {
                 guard !error.isNotFound else { continue }
-                // Deleted or replaced there, so that what is below does not count.
+                // This layer deleted or replaced the directory, so the lower layers do not count.
                 guard error.errno == ENOTDIR || error.errno == ELOOP else { throw error }
                 return nil
             }

@@ -4,7 +4,7 @@ internal import CLinux
 package struct UDPSocket: Sendable {
     /// An address and a port, as a value that needs no allocation.
     package struct Endpoint: Hashable, Sendable {
-        /// The number of an IPv6 address; that of IPv4 is mapped (`::ffff:0:0/96`).
+        /// The IPv6 address as a number. An IPv4 address is IPv4-mapped (`::ffff:0:0/96`).
         package var address: UInt128
         package var port: UInt16
         /// The interface of a link-local address.
@@ -37,8 +37,9 @@ package struct UDPSocket: Sendable {
     /// The bound port.
     package let port: UInt16
 
-    /// Binds without `SO_REUSEADDR`, by which a second server would take the first one's datagrams; port 0 picks one.
-    /// - Parameter name: the place as errors name it.
+    /// Binds the socket; port 0 picks a free port. `SO_REUSEADDR` is not set, because it would let a second server take
+    /// the first one's datagrams.
+    /// - Parameter name: the address as shown in errors.
     package init(at place: Endpoint, name: String) throws(SyscallError) {
         var envelope = place.envelope(size: 0)
         let number = try checked(martlet_bind_udp(&envelope), call: "bind", object: name)
@@ -56,7 +57,7 @@ package struct UDPSocket: Sendable {
 /// Buffers in which a server receives many datagrams by one system call, and sends their replies by another.
 /// Nothing is allocated after `init`. For one thread.
 package struct DatagramBatch: ~Copyable {
-    /// The most datagrams of one batch.
+    /// The maximum number of datagrams in a batch.
     package static let countMax = Int(MARTLET_DATAGRAMS_MAX)
 
     private let stride: Int
@@ -76,13 +77,13 @@ package struct DatagramBatch: ~Copyable {
         self.payloads.deallocate()
     }
 
-    /// Replaces the batch by the datagrams that wait; there may be none.
+    /// Replaces the batch with the pending datagrams, if any.
     package mutating func receive(from socket: UDPSocket) {
         let (number, count, stride) = (socket.descriptor.number, Int32(Self.countMax), UInt16(self.stride))
         self.count = max(0, Int(martlet_receive_datagrams(number, self.envelopes, count, self.payloads, stride)))
     }
 
-    /// Takes a datagram out of the batch, into the storage that `bytes` has already; returns its sender.
+    /// Moves a datagram from the batch into `bytes`, reusing its storage, and returns the sender.
     package mutating func take(at index: Int, into bytes: inout [UInt8]) -> UDPSocket.Endpoint {
         precondition(index >= 0 && index < self.count, "the datagram is of the batch")
         let size = Int(self.envelopes[index].size)

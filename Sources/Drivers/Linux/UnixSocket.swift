@@ -1,19 +1,19 @@
 internal import CLinux
 internal import Glibc
 
-/// Stream sockets named by a path.
+/// Unix domain stream sockets.
 package enum UnixSocket {
-    /// Listens, not blocking; the path must not exist.
+    /// Returns a non-blocking listening socket. The path must not exist.
     package static func listen(at path: String, backlog: Int32 = 64) throws(SyscallError) -> Descriptor {
         Descriptor(takingOwnership: try checked(martlet_listen_unix(path, backlog), call: "bind", object: path))
     }
 
-    /// Connects; the result blocks.
+    /// Connects and returns a blocking socket.
     package static func connect(to path: String) throws(SyscallError) -> Descriptor {
         Descriptor(takingOwnership: try checked(martlet_connect_unix(path), call: "connect", object: path))
     }
 
-    /// The next connection, not blocking; nil when none waits.
+    /// Accepts the next connection without blocking; nil if none is pending.
     package static func accept(from listener: Descriptor) throws(SyscallError) -> Descriptor? {
         let result = martlet_accept(listener.number)
         if result == -EAGAIN { return nil }

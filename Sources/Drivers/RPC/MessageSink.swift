@@ -2,12 +2,11 @@ internal import NIOCore
 
 /// A sink for serialized messages: one direction of a gRPC or ttrpc call.
 protocol MessageSink: Sendable {
-    /// Sends a message; suspends while the peer is behind.
+    /// Sends a message. Suspends on backpressure.
     func send(_ message: [UInt8]) async throws
-    /// Sends a message that has its prefix before it, if it can be done without waiting; otherwise does nothing and
-    /// returns false.
+    /// Sends a message that already has its length prefix, if that needs no waiting. Otherwise returns false.
     func offer(framed message: ByteBuffer) -> Bool
-    /// Says that there are no more.
+    /// Ends the stream of messages.
     func finish() async throws
 }
 

@@ -31,12 +31,12 @@ package final class RPCContext: Sendable {
         self.timeout = timeout
     }
 
-    /// Adds to what is sent before the first message; without effect after it.
+    /// Adds initial metadata. It has no effect once the first message was sent.
     package func appendInitial(_ key: String, _ value: String) {
         self.answer.withLock { $0.initial.append(key, value) }
     }
 
-    /// Adds to what is sent with the status.
+    /// Adds trailing metadata, which is sent with the status.
     package func appendTrailing(_ key: String, _ value: String) {
         self.answer.withLock { $0.trailing.append(key, value) }
     }

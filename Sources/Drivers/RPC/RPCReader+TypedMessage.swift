@@ -1,14 +1,14 @@
 internal import Wire
 
 extension RPCReader where Message: TypedMessage {
-    /// Reads messages of the type that is asked for.
+    /// Creates a reader that decodes protobuf messages.
     init(_ source: any MessageSource) {
         self.init(source) { try Message(protobuf: $0) }
     }
 }
 
 extension RPCWriter where Message: TypedMessage {
-    /// Writes messages of the type that is given.
+    /// Creates a writer that encodes protobuf messages.
     init(_ sink: any MessageSink) {
         self.init(sink) { $0.protobuf() }
     }

@@ -1,7 +1,7 @@
 package import NIOCore
 
-/// Sends the messages of one call, in order. A write suspends while the peer is behind and throws `GRPCStatus` once the
-/// call is over.
+/// Sends the messages of one call, in order. A write suspends on backpressure and throws `GRPCStatus` once the call is
+/// over.
 package struct RPCWriter<Message: Sendable>: Sendable {
     private let sink: any MessageSink
     private let encode: @Sendable (Message) -> [UInt8]
@@ -29,13 +29,13 @@ package struct RPCWriter<Message: Sendable>: Sendable {
         }
     }
 
-    /// Sends one message that has its prefix before it (see `GRPCFrame`), if it can be done without waiting; otherwise
-    /// does nothing and returns false, as it always does before the first message of a call.
+    /// Sends a message that already has its length prefix (see `GRPCFrame`), if that needs no waiting. Otherwise it
+    /// returns false, as it always does for the first message of a call.
     package func offer(framed message: ByteBuffer) -> Bool {
         self.sink.offer(framed: message)
     }
 
-    /// Says that there are no more. Clients call it to end their side; on a server the end of the handler does.
+    /// Ends the stream of messages. Only clients call it: a server's stream ends when its handler returns.
     package func finish() async throws {
         do {
             try await self.sink.finish()

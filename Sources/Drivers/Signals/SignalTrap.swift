@@ -1,11 +1,12 @@
 @preconcurrency internal import Dispatch
 
-/// Signals as an asynchronous sequence. A target apart from `Linux`, which the shim links and which starts no threads.
+/// Signals as an asynchronous sequence. It is not in `Linux`, because the shim links that target, which must start no
+/// threads.
 package enum SignalTrap {
     private static let queue = DispatchQueue(label: "martlet.signals")
 
-    /// The signals that arrive from the return on, in place of their default action. Several of one number may be
-    /// reported as one. The stream ends when its reader is cancelled.
+    /// Returns a stream of the signals that arrive after this call returns, replacing their default action. Repeats of
+    /// one signal may be merged. The stream ends when its reader is cancelled.
     package static func stream(of numbers: Int32...) async -> AsyncStream<Int32> {
         let (stream, continuation) = AsyncStream.makeStream(of: Int32.self)
         let sources = numbers.map { DispatchSource.makeSignalSource(signal: $0, queue: Self.queue) }

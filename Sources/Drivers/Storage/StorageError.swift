@@ -10,7 +10,7 @@ package struct StorageError: Error, Sendable {
         case corrupt
         /// Another process uses the directory.
         case locked
-        /// The disk, or the space that the state may take, is full. What was to be written was not, and may be later.
+        /// The disk or the state's reserved space is full. Nothing was written, and the write may be retried.
         case full
     }
 
@@ -21,7 +21,7 @@ package struct StorageError: Error, Sendable {
     /// The system's error number, or 0.
     package var errno: Int32
 
-    /// A failure, described; the text for `errno` is added.
+    /// Creates an error. The text for `errno` is appended to the message.
     package init(_ code: Code, _ message: String, errno: Int32 = 0) {
         self.code = code
         self.message = errno > 0 ? "\(message): \(String(cString: strerror(errno)))" : message
@@ -31,7 +31,7 @@ package struct StorageError: Error, Sendable {
     /// True if written data cannot be read back: detected corruption, or `EIO` from the disk.
     package var isDamage: Bool { self.code == .corrupt || self.errno == EIO }
 
-    /// A call that the system refused, perhaps for want of room.
+    /// Returns the error for a failed system call: `.full` if space ran out, otherwise `.inputOutput`.
     static func refused(_ call: String, _ number: Int32 = Glibc.errno) -> StorageError {
         StorageError(number == ENOSPC || number == EDQUOT ? .full : .inputOutput, call, errno: number)
     }

@@ -14,7 +14,7 @@ package struct FileWatcher: Sendable {
     private static let resyncInterval = Duration.seconds(30)
     private static let events = UInt32(IN_CREATE | IN_DELETE | IN_MOVED_FROM | IN_MOVED_TO | IN_CLOSE_WRITE)
 
-    /// Nil beyond `fs.inotify.max_user_instances`.
+    /// The inotify instance; nil if `fs.inotify.max_user_instances` was reached.
     private let inotify: Descriptor?
 
     /// Calls `look` at once and after changes to the paths that it has added, until the task is cancelled.

@@ -1,5 +1,5 @@
 extension DNSMessage {
-    /// Reads a whole message; bytes after it are passed over.
+    /// Decodes a whole message and ignores any bytes after it.
     package init(bytes: [UInt8]) throws(DNSMessageError) {
         guard bytes.count <= Self.sizeBytesMax else { throw DNSMessageError(.tooLarge, at: Self.sizeBytesMax) }
         var reader = DNSReader(bytes)
@@ -16,7 +16,7 @@ extension DNSMessage {
         let answerCount = Int(try reader.readUInt16())
         let authorityCount = Int(try reader.readUInt16())
         let additionalCount = Int(try reader.readUInt16())
-        // A question takes at least 5 bytes and a record 11: counts that cannot be are refused before any work.
+        // A question takes at least 5 bytes and a record 11, so impossible counts are rejected before any work.
         let recordCount = answerCount + authorityCount + additionalCount
         guard questionCount * 5 + recordCount * 11 <= reader.remaining else {
             throw DNSMessageError(.truncated, at: reader.offset)

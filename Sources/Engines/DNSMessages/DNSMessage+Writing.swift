@@ -1,5 +1,5 @@
 extension DNSMessage {
-    /// The message on the wire. Records that do not fit into `sizeBytesMax` are left out and the TC bit says so.
+    /// Returns the wire format. Records that do not fit into `sizeBytesMax` are left out, and the TC bit is set.
     package func bytes(sizeBytesMax: Int = DNSMessage.sizeBytesMax) -> [UInt8] {
         var writer = DNSWriter()
         writer.write(self.id)
@@ -11,7 +11,7 @@ extension DNSMessage {
             writer.write(question.type.rawValue)
             writer.write(question.recordClass)
         }
-        // The OPT record is part of the contract with the peer: its 11 bytes are kept free.
+        // The peer relies on the OPT record, so its 11 bytes are reserved.
         let limit = sizeBytesMax - (self.extensions == nil ? 0 : 11)
         var isComplete = true
         var counts: [UInt16] = []

@@ -9,7 +9,7 @@
 package struct DNSMessage: Hashable, Sendable {
     /// The longest message, over TCP.
     package static let sizeBytesMax = 65_535
-    /// The longest message over UDP for a peer that does not say more (RFC 1035 §2.3.4).
+    /// The maximum size of a UDP message for a peer that does not advertise a larger one (RFC 1035 §2.3.4).
     package static let plainUDPSizeBytesMax = 512
 
     /// A peer's EDNS parameters, from the OPT record (RFC 6891 §6.1).
@@ -21,7 +21,7 @@ package struct DNSMessage: Hashable, Sendable {
         /// True if DNSSEC records are wanted (the DO bit).
         package var wantsSignatures: Bool
 
-        /// Describes a sender.
+        /// Creates the EDNS parameters of a sender.
         package init(udpSizeBytesMax: UInt16, version: UInt8 = 0, wantsSignatures: Bool = false) {
             self.udpSizeBytesMax = udpSizeBytesMax
             self.version = version

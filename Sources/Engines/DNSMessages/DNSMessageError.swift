@@ -12,7 +12,7 @@ package struct DNSMessageError: Error, Hashable, Sendable {
         case badPointer
         /// A record's data does not have its type's form.
         case badRecord
-        /// The message is longer than 65535 bytes, or has more records than its bytes can hold.
+        /// The message is longer than 65535 bytes.
         case tooLarge
     }
 

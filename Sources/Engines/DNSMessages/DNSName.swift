@@ -1,4 +1,4 @@
-/// A domain name: labels from the host up, without the root. Two names are equal whatever their case (RFC 4343).
+/// A domain name as a list of labels, leftmost first, without the root. Comparison ignores case (RFC 4343).
 package struct DNSName: Sendable {
     /// The longest label (RFC 1035 §2.3.4).
     package static let labelSizeBytesMax = 63
@@ -15,14 +15,14 @@ package struct DNSName: Sendable {
         self.labels = labels
     }
 
-    /// Makes a name of labels; nil when a label or the whole is too long or a label is empty.
+    /// Creates a name from labels; nil if a label is empty, or if a label or the whole name is too long.
     package init?(labels: [[UInt8]]) {
         guard labels.allSatisfy({ !$0.isEmpty && $0.count <= Self.labelSizeBytesMax }) else { return nil }
         guard labels.reduce(1, { $0 + 1 + $1.count }) <= Self.sizeBytesMax else { return nil }
         self.labels = labels
     }
 
-    /// Reads `a.example.org` or `a.example.org.`; escapes are not understood. Nil when it is no name.
+    /// Parses `a.example.org` or `a.example.org.`; nil if the name is invalid. Escapes are not supported.
     package init?(_ text: String) {
         if text == "." || text.isEmpty {
             self = .root
@@ -34,12 +34,12 @@ package struct DNSName: Sendable {
         self.init(labels: labels.map { Array($0) })
     }
 
-    /// The name on the wire without compression, in bytes.
+    /// The size of the name in wire format without compression, in bytes.
     package var sizeBytes: Int {
         self.labels.reduce(1) { $0 + 1 + $1.count }
     }
 
-    /// The labels in lower case: what names are compared by.
+    /// The labels in lower case, which are used to compare names.
     package var lowercasedLabels: [[UInt8]] {
         self.labels.map { $0.map(Self.lowercased) }
     }

@@ -1,6 +1,6 @@
 /// A DNS question: a name and a record type.
 package struct DNSQuestion: Hashable, Sendable {
-    /// The class of the Internet, the only one in use.
+    /// The Internet class (IN), the only class in use.
     package static let internet: UInt16 = 1
 
     /// The name asked for.

@@ -37,8 +37,8 @@ struct DNSReader {
 
     /// Reads a name, following compression pointers (RFC 1035 §4.1.4).
     ///
-    /// A pointer must lead to before the place where the labels read so far began: so each jump goes further back,
-    /// and no sequence of pointers can loop.
+    /// A pointer must point before the start of the labels read so far. Each jump therefore goes further back, and no
+    /// sequence of pointers can loop.
     mutating func readName() throws(DNSMessageError) -> DNSName {
         var labels: [[UInt8]] = []
         var size = 1

@@ -13,7 +13,7 @@ package struct DNSRecord: Hashable, Sendable {
         case soa(StartOfAuthority)
         case txt([[UInt8]])
         case mx(preference: UInt16, exchange: DNSName)
-        /// A type that this module only carries.
+        /// The raw data of a record type that this module does not interpret.
         case other(DNSType, [UInt8])
     }
 
@@ -21,7 +21,7 @@ package struct DNSRecord: Hashable, Sendable {
     package struct StartOfAuthority: Hashable, Sendable {
         /// The zone's first name server.
         package var primary: DNSName
-        /// The mailbox of who is responsible.
+        /// The mailbox of the person responsible for the zone.
         package var mailbox: DNSName
         /// The zone's version.
         package var serial: UInt32
@@ -63,7 +63,7 @@ package struct DNSRecord: Hashable, Sendable {
     /// The record's data (RDATA).
     package var data: Data
 
-    /// Makes a record of the Internet's class.
+    /// Creates a record, by default of the Internet class.
     package init(
         name: DNSName,
         timeToLiveSeconds: UInt32,

@@ -22,7 +22,7 @@ struct DNSWriter {
         self.bytes.append(contentsOf: bytes)
     }
 
-    /// Writes over two bytes written before.
+    /// Overwrites two bytes that were already written.
     mutating func set(_ value: UInt16, at offset: Int) {
         self.bytes[offset] = UInt8(value >> 8)
         self.bytes[offset + 1] = UInt8(value & 0xFF)
@@ -38,7 +38,7 @@ struct DNSWriter {
                 self.write(0xC000 | UInt16(place))
                 return
             }
-            // A pointer has 14 bits: later places cannot be pointed to.
+            // A pointer has 14 bits, so it cannot point to later offsets.
             if self.bytes.count < 0x4000, self.places[suffix] == nil {
                 self.places[suffix] = self.bytes.count
             }
@@ -52,7 +52,7 @@ struct DNSWriter {
         self.write(UInt8(0))
     }
 
-    /// Takes back what was written from `offset` on.
+    /// Removes everything that was written from `offset` on.
     mutating func truncate(to offset: Int) {
         self.bytes.removeSubrange(offset...)
         self.places = self.places.filter { $0.value < offset }

@@ -1,28 +1,28 @@
 package import NIOCore
 
-/// Pieces of a body waiting in line. Costs no memory while it is empty, which is nearly always.
+/// A FIFO queue of body chunks. It allocates no memory while it is empty, which is nearly always.
 package struct ChunkQueue: Sendable {
-    /// Slots that were left at the front before the line moves up.
+    /// The number of consumed slots that may stay at the front before the queue is compacted.
     private static let gapMax = 32
 
     private var chunks: [ByteBuffer] = []
     private var start = 0
-    /// The bytes of all pieces.
+    /// The total size of all chunks in bytes.
     package private(set) var bytes = 0
 
-    /// An empty line.
+    /// Creates an empty queue.
     package init() {}
 
     /// True if no chunks are queued.
     package var isEmpty: Bool { self.start == self.chunks.count }
 
-    /// Puts a piece at the end.
+    /// Adds a chunk at the end.
     package mutating func append(_ chunk: ByteBuffer) {
         self.chunks.append(chunk)
         self.bytes += chunk.readableBytes
     }
 
-    /// Takes the piece at the front.
+    /// Removes and returns the first chunk.
     package mutating func popFirst() -> ByteBuffer? {
         guard !self.isEmpty else { return nil }
         var chunk = ByteBuffer()
@@ -33,7 +33,7 @@ package struct ChunkQueue: Sendable {
         return chunk
     }
 
-    /// Takes at most `count` bytes of the piece at the front.
+    /// Removes and returns at most `count` bytes of the first chunk.
     package mutating func popFirst(upTo count: Int) -> ByteBuffer? {
         guard !self.isEmpty else { return nil }
         guard self.chunks[self.start].readableBytes > count else { return self.popFirst() }
@@ -41,7 +41,7 @@ package struct ChunkQueue: Sendable {
         return self.chunks[self.start].readSlice(length: count)
     }
 
-    /// Drops all pieces.
+    /// Removes all chunks.
     package mutating func removeAll() {
         self = ChunkQueue()
     }

@@ -1,6 +1,6 @@
 internal import NIOCore
 
-/// The nine bytes before each frame (RFC 9113 §4.1), as far as heads are concerned.
+/// The nine-byte frame header (RFC 9113 §4.1), with only what is needed to handle header blocks.
 struct FrameHeader {
     static let size = 9
     /// The default maximum frame payload size (RFC 9113 §4.2); this side never raises it.
@@ -18,7 +18,7 @@ struct FrameHeader {
     private let flags: UInt8
     private let streamID: UInt32
 
-    /// Nil when not all of it is there.
+    /// Reads the header at `index`; nil if it is incomplete.
     init?(_ bytes: ByteBuffer, at index: Int) {
         guard let start = bytes.getInteger(at: index, as: UInt32.self),
             let flags = bytes.getInteger(at: index + 4, as: UInt8.self),
@@ -39,7 +39,7 @@ struct FrameHeader {
         self.type == Self.continuation && self.streamID == first.streamID
     }
 
-    /// The payload of a head's first frame without its padding and priority (RFC 9113 §6.2).
+    /// Returns the payload of a HEADERS frame without its padding and priority (RFC 9113 §6.2).
     func fragment(of payload: [UInt8]) -> ArraySlice<UInt8> {
         let isPadded = self.flags & Self.padded != 0
         let start = (isPadded ? 1 : 0) + (self.flags & Self.priority != 0 ? 5 : 0)
@@ -47,7 +47,7 @@ struct FrameHeader {
         return payload.dropFirst(start).dropLast(padding)
     }
 
-    /// The frames of a head with these fields, on the stream of another's first frame and as final as that.
+    /// Splits a header block into HEADERS and CONTINUATION frames, with the stream ID and END_STREAM flag of `first`.
     static func frames(of block: [UInt8], like first: FrameHeader) -> ByteBuffer {
         var (frames, rest) = (ByteBuffer(), block[...])
         repeat {

@@ -1,6 +1,7 @@
 internal import CNGHTTP2
 
-/// The C side of `HTTP2Sink`. User data is the sink, unretained: the session that owns both outlives every call.
+/// The C callbacks that forward to `HTTP2Sink`. Their user data is the unretained sink: the session that owns both
+/// outlives every call.
 enum HTTP2Callbacks {
     static func install(on callbacks: OpaquePointer) {
         nghttp2_session_callbacks_set_on_begin_headers_callback(callbacks) { _, frame, user in
@@ -31,7 +32,7 @@ enum HTTP2Callbacks {
         nghttp2_session_callbacks_set_on_frame_recv_callback(callbacks) { session, frame, user in
             guard let frame, let sink = HTTP2Callbacks.sink(user) else { return 0 }
             if sink.isMalformed(frame.pointee) {
-                // Nothing of it is told; the stream ends, and the connection goes on.
+                // The frame is not reported. The stream is reset, and the connection stays open.
                 _ = HTTP2Callbacks.refuse(frame.pointee.hd.stream_id, session)
                 return 0
             }
@@ -97,7 +98,7 @@ enum HTTP2Callbacks {
         return provider
     }
 
-    /// Ends a stream whose fields break the rules.
+    /// Resets a stream whose header fields are invalid.
     private static func refuse(_ streamID: Int32, _ session: OpaquePointer?) -> Int32 {
         nghttp2_submit_rst_stream(session, 0, streamID, HTTP2ErrorCode.protocolError.rawValue)
         return NGHTTP2_ERR_TEMPORAL_CALLBACK_FAILURE.rawValue

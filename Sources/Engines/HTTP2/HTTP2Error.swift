@@ -4,11 +4,11 @@ package struct HTTP2Error: Error, Hashable, Sendable {
     package enum Code: String, Sendable, CaseIterable {
         /// The peer does not speak HTTP/2.
         case badPreface
-        /// The peer makes more work than it is worth.
+        /// The peer is flooding the connection with frames.
         case flooded
         /// The peer broke the protocol beyond repair.
         case protocolViolation
-        /// The stream is not there, or not in a state for what was asked.
+        /// The stream does not exist, or its state does not allow the operation.
         case invalidStream
         /// No more streams can be opened on this connection.
         case exhausted

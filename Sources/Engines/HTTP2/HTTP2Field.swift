@@ -1,4 +1,4 @@
-/// One header or trailer field as it travels: a lower-case name and its value.
+/// One header or trailer field: a lower-case name and its value.
 package struct HTTP2Field: Hashable, Sendable {
     package var name: String
     package var value: String

@@ -1,7 +1,7 @@
 internal import CNGHTTP2
 
-/// Lays header fields out as nghttp2 takes them. Names and values are gathered in one buffer, which is used again for
-/// the next block, so that a block costs no allocation once the buffers have grown.
+/// Lays out header fields in the form that nghttp2 expects. Names and values go into one buffer that is reused for the
+/// next block, so a block needs no allocation once the buffers have grown.
 struct HTTP2FieldBlock {
     private var bytes: [UInt8] = []
     private var lengths: [(name: Int, value: Int)] = []
@@ -21,7 +21,7 @@ struct HTTP2FieldBlock {
         }
     }
 
-    /// Calls `body` with the fields and forgets them. nghttp2 copies them before it returns.
+    /// Calls `body` with the fields and then clears them. nghttp2 copies them before it returns.
     mutating func submit<Result>(_ body: (UnsafePointer<nghttp2_nv>?, Int) -> Result) -> Result {
         defer {
             self.bytes.removeAll(keepingCapacity: true)

@@ -1,7 +1,7 @@
 internal import CNGHTTP2
 
-/// HTTP's own rules for the fields of one block a server receives (RFC 9113 §8.2 and §8.3), save that `:authority` may
-/// be any text: etcdctl names whole URLs there, as `--cluster` finds them. nghttp2 knows only all of the rules or none.
+/// Validates a header block that a server receives by HTTP's rules (RFC 9113 §8.2 and §8.3), except that `:authority`
+/// may be any text: `etcdctl --cluster` puts whole URLs there. nghttp2 can only enforce all of the rules or none.
 struct HTTP2FieldRules {
     private struct PseudoFields: OptionSet {
         let rawValue: UInt8
@@ -52,7 +52,7 @@ struct HTTP2FieldRules {
 
     private mutating func note(_ field: PseudoFields) -> Bool { self.seen.insert(field).inserted }
 
-    /// Fields that speak of the connection have no place in HTTP/2 (RFC 9113 §8.2.2).
+    /// Returns false for connection-specific fields, which HTTP/2 forbids (RFC 9113 §8.2.2).
     private static func isAllowed(_ name: UnsafeBufferPointer<UInt8>, _ value: UnsafeBufferPointer<UInt8>) -> Bool {
         switch name.count {
         case 2: !Self.equal(name, "te") || Self.equal(value, "trailers")

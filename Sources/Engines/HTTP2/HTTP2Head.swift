@@ -1,4 +1,4 @@
-/// The head of a request or a response: pseudo fields apart from the others.
+/// The headers of a request or a response, with the pseudo-headers separate from the other fields.
 package struct HTTP2Head: Hashable, Sendable {
     /// `:method`; empty in a response.
     package var method = ""

@@ -1,5 +1,5 @@
-/// Makes a head of the fields as they arrive. On one connection most heads say what the one before said: what is the
-/// same is taken from there, so that it is neither decoded nor stored anew.
+/// Builds a head from header fields as they arrive. Most heads on a connection repeat the previous one, so matching
+/// fields are reused from it instead of being decoded and stored again.
 struct HTTP2HeadBuilder {
     /// The last head that was finished.
     private var last = HTTP2Head()
@@ -17,7 +17,7 @@ struct HTTP2HeadBuilder {
 
     var isOversized: Bool { self.head.isOversized }
 
-    /// The head is too large: what was there of it is of no use, and must not be kept for each of many such heads.
+    /// Marks the head as too large and drops its fields, so that many such heads do not use up memory.
     mutating func overflow() {
         self.head.isOversized = true
         self.head.fields = []
@@ -41,7 +41,7 @@ struct HTTP2HeadBuilder {
         self.head.fields.append(field)
     }
 
-    /// From here on the fields differ from the last head's.
+    /// Records that the fields differ from the previous head's from here on, and copies those that matched.
     private mutating func part() {
         guard self.isSame else { return }
         self.isSame = false
@@ -62,14 +62,14 @@ struct HTTP2HeadBuilder {
         }
     }
 
-    /// The head. `isModel`: the next one may be much the same.
+    /// Returns the finished head. If `isModel` is true, keeps it so that the next head can reuse its fields.
     mutating func finish(isModel: Bool) -> HTTP2Head {
         if self.isSame, self.sameCount == self.last.fields.count {
             self.head.fields = self.last.fields
         } else {
             self.part()
         }
-        // Trailers are no model for heads.
+        // Trailers are not kept for reuse, as the next head will not resemble them.
         let isWhole = (!self.head.path.isEmpty || self.head.status != 0) && !self.head.isOversized
         if isModel, isWhole { self.last = self.head }
         return self.head

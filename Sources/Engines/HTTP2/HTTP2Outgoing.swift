@@ -1,6 +1,6 @@
 internal import NIOCore
 
-/// The body of one stream on its way out: what nghttp2 asks for when the windows have room.
+/// The outgoing body of one stream, which nghttp2 reads when the flow-control windows have room.
 final class HTTP2Outgoing {
     private var chunks = ChunkQueue()
     /// True if no more chunks will come.
@@ -21,14 +21,14 @@ final class HTTP2Outgoing {
         self.trailers = trailers
     }
 
-    /// Forgets the body, of which no end is to be told either.
+    /// Discards the body, including its end and its trailers.
     func drop() {
         self.chunks.removeAll()
         self.isEnded = false
         self.trailers = []
     }
 
-    /// Moves the first `count` bytes, which must be there, into `output`.
+    /// Moves the first `count` bytes into `output`. The body must hold at least that many.
     func move(_ count: Int, to output: inout HTTP2Output) {
         precondition(count <= self.bytes, "DATA frame of \(count) bytes from a body of \(self.bytes)")
         var left = count

@@ -1,8 +1,8 @@
 internal import NIOCore
 
-/// Bytes for the wire. Small pieces are gathered in one buffer, large ones are passed on without a copy.
+/// The bytes to send. Small chunks are coalesced in one buffer; large ones are passed on without a copy.
 struct HTTP2Output {
-    /// From this size on a piece stays a buffer of its own.
+    /// The size from which a chunk stays a buffer of its own.
     let ownBufferBytesMin: Int
     private static let gatherBytes = 16 * 1024
 
@@ -31,7 +31,7 @@ struct HTTP2Output {
         self.done.append(chunk)
     }
 
-    /// All that was gathered, in order.
+    /// Removes and returns all buffers, in order.
     mutating func take() -> [ByteBuffer] {
         self.endGathering()
         self.bytes = 0

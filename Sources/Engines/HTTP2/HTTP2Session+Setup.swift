@@ -42,7 +42,8 @@ extension HTTP2Session {
         nghttp2_option_set_max_continuations(options, Self.continuationsMax(for: configuration))
     }
 
-    /// Frames that one head may come in: enough for one of twice the permitted length, which is answered.
+    /// Returns the maximum number of frames per header block. It allows a block of twice the size limit, so that such a
+    /// request still gets a response.
     static func continuationsMax(for configuration: HTTP2Configuration) -> Int {
         max(8, 2 * configuration.headerBytesMax / FrameHeader.payloadBytesMax)
     }

@@ -1,11 +1,11 @@
 internal import CNGHTTP2
 package import NIOCore
 
-/// One HTTP/2 connection as a machine: received bytes become events, requests and responses become bytes to send.
-/// It reads no clock and no socket. Confined to whoever owns it.
+/// A state machine for one HTTP/2 connection: it turns received bytes into events, and requests and responses into
+/// bytes to send. It uses no clock and no socket, and only its owner may access it.
 ///
-/// After each call that may have something to send, take it with `nextOutput(upTo:)`, whose `sent` events, like all
-/// events, are then in `takeEvents()`.
+/// After each call that may produce output, call `nextOutput(upTo:)`. The resulting `sent` events, like all events, are
+/// then returned by `takeEvents()`.
 package struct HTTP2Session: ~Copyable {
     /// This endpoint's role: client or server.
     package enum Role: Hashable, Sendable {
@@ -25,10 +25,10 @@ package struct HTTP2Session: ~Copyable {
     private let sink: HTTP2Sink
     private let owned: Owned
     private var dataProvider = HTTP2Callbacks.dataProvider()
-    /// Nil on a client, which may end a connection whose server sends such fields.
+    /// The filter for overlong header fields; nil on a client, which may close a connection whose server sends them.
     private var filter: LongFieldFilter?
 
-    /// A connection whose first output is this side's preface and settings.
+    /// Creates a connection whose first output is this side's preface and settings.
     package init(_ role: Role, _ configuration: HTTP2Configuration = HTTP2Configuration()) throws(HTTP2Error) {
         let sink = HTTP2Sink(configuration)
         let owned = Owned(raw: try Self.makeSession(role, configuration: configuration, sink: sink))
@@ -52,8 +52,8 @@ package struct HTTP2Session: ~Copyable {
 
     // MARK: Bytes in, bytes out
 
-    /// Takes received bytes in. Throws when the connection cannot go on; what is still in the output, a GOAWAY, should
-    /// be sent even then.
+    /// Processes received bytes. Throws if the connection cannot continue; the caller should still send the remaining
+    /// output, a GOAWAY.
     package mutating func receive(_ bytes: ByteBuffer) throws(HTTP2Error) {
         guard let pieces = self.filter?.accept(bytes) else { return try self.take(bytes) }
         defer { self.sink.isHeadCut = false }
@@ -88,7 +88,7 @@ package struct HTTP2Session: ~Copyable {
         self.sink.events = events
     }
 
-    /// The next bytes to send, about `limit` of them at most; empty when there are none now.
+    /// Returns the next bytes to send, up to about `limit`; empty if there are none now.
     package mutating func nextOutput(upTo limit: Int) throws(HTTP2Error) -> [ByteBuffer] {
         while self.sink.output.bytes < limit {
             var bytes: UnsafePointer<UInt8>?
@@ -96,7 +96,7 @@ package struct HTTP2Session: ~Copyable {
             let count = nghttp2_session_mem_send(self.owned.raw, &bytes)
             try Self.check(Int32(clamping: min(count, 0)), "send frames")
             if count > 0 { self.sink.output.append(UnsafeRawBufferPointer(start: bytes, count: count)) }
-            // Frames of data come by callback and count for nothing here.
+            // DATA frames are written by a callback, so `count` does not include them.
             if count == 0, self.sink.output.bytes == before { break }
         }
         return self.sink.output.take()
@@ -107,7 +107,7 @@ package struct HTTP2Session: ~Copyable {
         nghttp2_session_want_read(self.owned.raw) == 0 && nghttp2_session_want_write(self.owned.raw) == 0
     }
 
-    /// The bytes of bodies that were given to it and wait for the peer's windows, or to be asked for.
+    /// The number of queued body bytes that wait for the peer's flow-control windows or for `nextOutput(upTo:)`.
     package var unsentBytes: Int { self.sink.unsentBytes }
 
     /// The peer's protocol violation, if one occurred and was reported to it.
@@ -162,7 +162,7 @@ package struct HTTP2Session: ~Copyable {
         try Self.check(result, "send an informational response")
     }
 
-    /// Queues a piece of a body. A stream that is gone swallows it.
+    /// Queues a body chunk. The chunk is dropped if the stream no longer exists.
     package mutating func send(_ streamID: HTTP2StreamID, _ chunk: ByteBuffer) {
         guard chunk.readableBytes > 0, let body = self.sink.outgoing[streamID.rawValue] else { return }
         body.append(chunk)
@@ -177,13 +177,13 @@ package struct HTTP2Session: ~Copyable {
         self.resume(streamID, body)
     }
 
-    /// Ends a stream at once. What was not sent of its body is dropped, even while the peer reads nothing.
+    /// Resets a stream. The unsent part of its body is dropped at once, even if the peer is not reading.
     package mutating func reset(_ streamID: HTTP2StreamID, _ code: HTTP2ErrorCode) {
         self.sink.dropBody(of: streamID.rawValue)
         nghttp2_submit_rst_stream(self.owned.raw, 0, streamID.rawValue, code.rawValue)
     }
 
-    /// Lets the peer send that many more bytes on the stream, or, without one, on the connection.
+    /// Lets the peer send `bytes` more bytes on the stream, or on the connection if `streamID` is nil.
     package mutating func consume(_ streamID: HTTP2StreamID?, _ bytes: Int) {
         if let streamID {
             nghttp2_session_consume_stream(self.owned.raw, streamID.rawValue, bytes)
@@ -200,19 +200,19 @@ package struct HTTP2Session: ~Copyable {
 
     // MARK: Connection
 
-    /// Asks the peer for a sign of life; the answer is the event `pong` with the same number.
+    /// Sends a PING. The reply arrives as a `pong` event with the same number.
     package mutating func ping(_ number: UInt64) {
         withUnsafeBytes(of: number.bigEndian) { bytes in
             _ = nghttp2_submit_ping(self.owned.raw, 0, bytes.bindMemory(to: UInt8.self).baseAddress)
         }
     }
 
-    /// Says that no new streams will be taken soon, without refusing any yet (RFC 9113 §6.8).
+    /// Announces a graceful shutdown, without refusing new streams yet (RFC 9113 §6.8).
     package mutating func announceShutdown() {
         nghttp2_submit_shutdown_notice(self.owned.raw)
     }
 
-    /// Takes no new streams from here on.
+    /// Sends GOAWAY, so that no new streams are accepted.
     package mutating func goAway(_ code: HTTP2ErrorCode = .noError) {
         let last = nghttp2_session_get_last_proc_stream_id(self.owned.raw)
         nghttp2_submit_goaway(self.owned.raw, 0, last, code.rawValue, nil, 0)
@@ -223,7 +223,7 @@ package struct HTTP2Session: ~Copyable {
         nghttp2_session_terminate_session(self.owned.raw, code.rawValue)
     }
 
-    /// Allows the peer its full number of frames without content again; called now and then by whoever has a clock.
+    /// Resets the peer's allowance of frames without content. The owner, which has a clock, calls this periodically.
     package mutating func refillControlFrames() {
         self.sink.refillControlFrames()
     }

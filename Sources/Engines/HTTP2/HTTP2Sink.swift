@@ -1,7 +1,7 @@
 internal import CNGHTTP2
 internal import NIOCore
 
-/// All that nghttp2's callbacks may touch: they copy what they are given here and decide nothing.
+/// The only state that nghttp2's callbacks may touch. They copy their arguments here and make no decisions.
 final class HTTP2Sink {
     /// A callback's result for nghttp2.
     enum Verdict {
@@ -13,19 +13,19 @@ final class HTTP2Sink {
     private static let sliceBytesMin = 512
     /// The per-field overhead in the header list size (RFC 9113 §6.5.2).
     private static let fieldOverheadBytes = 32
-    /// The multiple of the header size limit above which a head is not only refused but cut off.
+    /// The multiple of the header size limit above which the stream is reset instead of the head just being refused.
     private static let oversizeFactorMax = 16
-    /// Up to which size a head is kept for the next one, which costs memory for as long as the connection lives.
+    /// The maximum size of a head that is kept for reuse, which costs memory for as long as the connection lives.
     private static let modelBytesMax = 4096
 
     private let configuration: HTTP2Configuration
     var events: [HTTP2Event] = []
     var outgoing: [Int32: HTTP2Outgoing] = [:]
-    /// Of all that is outgoing.
+    /// The total size of all outgoing bodies.
     var unsentBytes = 0
     var output: HTTP2Output
     var block = HTTP2FieldBlock()
-    /// Of the head that comes now fields were cut that are too long for anybody.
+    /// True if `LongFieldFilter` replaced overlong fields in the head that is being received.
     var isHeadCut = false
     private(set) var isFlooded = false
     private(set) var violation: String?
@@ -69,10 +69,10 @@ final class HTTP2Sink {
         self.rules = self.configuration.acceptsAnyAuthority ? HTTP2FieldRules(isRequest: isRequest) : nil
     }
 
-    /// Takes a field of the block at hand; fails if the block breaks the rules with it.
+    /// Adds a field to the current header block; fails if the field makes the block invalid.
     ///
-    /// Of a head that is too large no more is looked at, since a few bytes can stand for a long field again and again;
-    /// one that goes on and on ends its stream, with which the rest is not even shown here.
+    /// Once a head is too large its fields are only counted, because with HPACK a few bytes can repeat a long field
+    /// many times. If the head keeps growing, its stream is reset, and nghttp2 stops passing on its fields.
     func field(name: UnsafeBufferPointer<UInt8>, value: UnsafeBufferPointer<UInt8>) -> Verdict {
         guard !self.head.isOversized else {
             self.headBytes += name.count + value.count + Self.fieldOverheadBytes
@@ -97,10 +97,10 @@ final class HTTP2Sink {
         self.events.append(.data(HTTP2StreamID(rawValue: streamID), self.chunk(bytes)))
     }
 
-    /// The bytes as a slice of the input they are part of.
+    /// Returns the bytes as a buffer: a slice of the input where that is cheaper than a copy.
     private func chunk(_ bytes: UnsafeBufferPointer<UInt8>) -> ByteBuffer {
-        // A slice keeps all of the input's storage, which TLS then copies before it reads on: after one burst has made
-        // that large, each watch event would cost a megabyte.
+        // A slice retains all of the input's storage, which TLS must then copy before it reads more. Once a burst has
+        // enlarged that storage, each watch event would cost a megabyte.
         let isWorthIt = bytes.count >= Self.sliceBytesMin && self.input.readableBytes >= self.input.storageCapacity / 2
         if isWorthIt, let inputStart = self.inputStart, let start = bytes.baseAddress {
             let offset = start - inputStart
@@ -110,7 +110,7 @@ final class HTTP2Sink {
         return ByteBuffer(bytes: bytes)
     }
 
-    /// A frame is complete.
+    /// Handles a completely received frame.
     func frame(_ frame: nghttp2_frame) -> Verdict {
         let streamID = HTTP2StreamID(rawValue: frame.hd.stream_id)
         let isEnd = frame.hd.flags & UInt8(NGHTTP2_FLAG_END_STREAM.rawValue) != 0
@@ -178,7 +178,7 @@ final class HTTP2Sink {
         self.violation = reason
     }
 
-    /// Forgets what was not sent of a stream's body.
+    /// Discards the unsent part of a stream's body.
     func dropBody(of streamID: Int32) {
         guard let body = self.outgoing[streamID] else { return }
         precondition(body.bytes <= self.unsentBytes, "dropped \(body.bytes) of \(self.unsentBytes) bytes")
@@ -193,7 +193,7 @@ final class HTTP2Sink {
         self.events.append(.closed(HTTP2StreamID(rawValue: streamID), HTTP2ErrorCode(rawValue: code)))
     }
 
-    /// A head could not be sent: its stream will never be.
+    /// Closes a stream whose head could not be sent.
     func headNotSent(_ streamID: Int32, reason: HTTP2ErrorCode) {
         guard self.outgoing[streamID] != nil else { return }
         self.closed(streamID, reason.rawValue)
@@ -211,7 +211,7 @@ final class HTTP2Sink {
         self.events.append(.sent(HTTP2StreamID(rawValue: streamID), bytes: bytes))
     }
 
-    /// A frame was put into the output.
+    /// Handles a frame that was written to the output; reports `endSent` if it ends its stream.
     func frameSent(_ frame: nghttp2_frame) {
         guard UInt32(frame.hd.type) == NGHTTP2_HEADERS.rawValue || UInt32(frame.hd.type) == NGHTTP2_DATA.rawValue,
             frame.hd.flags & UInt8(NGHTTP2_FLAG_END_STREAM.rawValue) != 0

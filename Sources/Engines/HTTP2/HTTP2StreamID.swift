@@ -1,9 +1,9 @@
-/// Names a stream of a connection: odd when the client opened it, never used again.
+/// The ID of a stream within a connection. It is odd if the client opened the stream, and is never reused.
 package struct HTTP2StreamID: RawRepresentable, Hashable, Comparable, Sendable {
     /// The number on the wire.
     package var rawValue: Int32
 
-    /// A stream by its number.
+    /// Creates an ID from its number.
     package init(rawValue: Int32) {
         self.rawValue = rawValue
     }

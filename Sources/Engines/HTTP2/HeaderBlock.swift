@@ -1,4 +1,4 @@
-/// A block of fields as HPACK packs them (RFC 7541 §6), of which only the lengths are read.
+/// Operations on an HPACK-encoded header block (RFC 7541 §6) that read only the lengths of its strings.
 enum HeaderBlock {
     /// The longest string that nghttp2 takes (its `NGHTTP2_HD_MAX_NV`).
     static let stringBytesMax = 65_536
@@ -6,7 +6,7 @@ enum HeaderBlock {
     /// table is emptied just the same (§4.4).
     private static let substitute = Self.string(of: [UInt8](repeating: UInt8(ascii: "a"), count: 8_192))
 
-    /// The block with its overlong strings replaced; nil where it has none, or is no such block.
+    /// Returns the block with its overlong strings replaced; nil if it has none or is malformed.
     static func cut(_ block: [UInt8]) -> [UInt8]? {
         var (index, copied) = (0, 0)
         var result: [UInt8] = []
@@ -21,7 +21,7 @@ enum HeaderBlock {
                 }
             guard let name = Self.integer(in: block, &index, prefixBits) else { return nil }
             guard hasStrings else { continue }
-            // Where the name is none of the tables', it is there as a string, too.
+            // Index 0 means that the name is not in a table, so it follows as a string too.
             for _ in 0..<(name == 0 ? 2 : 1) {
                 let start = index
                 guard let length = Self.integer(in: block, &index, 7), length <= block.count - index else { return nil }
@@ -34,7 +34,7 @@ enum HeaderBlock {
         return copied == 0 ? nil : result + block[copied...]
     }
 
-    /// Reads an integer with a prefix of so many bits (§5.1); nil where it is cut off or too large for any length.
+    /// Reads an integer with a prefix of `prefixBits` bits (§5.1); nil if it is truncated or too large to be a length.
     private static func integer(in block: [UInt8], _ index: inout Int, _ prefixBits: Int) -> Int? {
         guard index < block.count else { return nil }
         let mask = 1 << prefixBits - 1
@@ -51,7 +51,7 @@ enum HeaderBlock {
         return nil
     }
 
-    /// A string without Huffman's code (§5.2).
+    /// Encodes a string without Huffman coding (§5.2).
     private static func string(of bytes: [UInt8]) -> [UInt8] {
         var (length, rest) = ([UInt8(127)], bytes.count - 127)
         while rest >= 128 {

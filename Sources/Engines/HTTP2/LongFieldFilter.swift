@@ -1,35 +1,35 @@
 internal import NIOCore
 
-/// Lets a server refuse heads for which nghttp2 would end the connection: it takes no string of more than 64 KiB. It is
-/// shown a shorter one in its place, and the sink is told that the head is too long.
+/// Lets a server refuse a request with a header string of more than 64 KiB, for which nghttp2 would close the whole
+/// connection. The filter gives nghttp2 a shorter string instead, and the sink is told that the head is too long.
 ///
-/// Only a head that comes in several frames can have such a string. Its frames are held until all are there; everything
-/// else passes untouched.
+/// Only a header block that spans several frames can contain such a string. Its frames are buffered until all have
+/// arrived; everything else passes through unchanged.
 struct LongFieldFilter {
     /// Bytes for nghttp2.
     struct Piece {
         var bytes: ByteBuffer
-        /// They are a head of which a string was cut.
+        /// True if the bytes are a header block in which a string was replaced.
         var isCut = false
     }
 
     private let heldBytesMax: Int
     /// The bytes remaining of the current frame, or of the client connection preface before any frame.
     private var unread: Int
-    /// The beginning of a frame's header, or the frames of a head that is not complete.
+    /// The buffered bytes: a partial frame header, or the frames of an incomplete header block.
     private var held = ByteBuffer()
     /// The number of buffered bytes that form complete frames of a header block.
     private var seenBytes = 0
-    /// Nothing is held any more: nghttp2 will end the connection.
+    /// True if the filter has stopped buffering because nghttp2 is going to close the connection.
     private var isOff = false
 
-    /// - Parameter headBytesMax: what a head may take of frames; with a longer one the connection ends.
+    /// - Parameter headBytesMax: the maximum size of a header block's frames; a larger one ends the connection.
     init(prefaceBytes: Int, headBytesMax: Int) {
         self.unread = prefaceBytes
         self.heldBytesMax = headBytesMax
     }
 
-    /// Takes received bytes; returns what nghttp2 is to be given now. Nil, as nearly always: just these bytes.
+    /// Returns the pieces to pass to nghttp2 now. Nil, the usual result, means that `received` is passed unchanged.
     mutating func accept(_ received: ByteBuffer) -> [Piece]? {
         guard !self.isOff else { return nil }
         var bytes = received
@@ -99,7 +99,7 @@ struct LongFieldFilter {
         return []
     }
 
-    /// The head in the first `count` bytes with shorter strings; nil where none is too long.
+    /// Returns the header block in the first `count` bytes with its overlong strings replaced; nil if it has none.
     private static func cutHead(in bytes: ByteBuffer, _ count: Int) -> ByteBuffer? {
         guard count > HeaderBlock.stringBytesMax, let first = FrameHeader(bytes, at: bytes.readerIndex) else {
             return nil

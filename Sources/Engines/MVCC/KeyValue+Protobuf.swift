@@ -58,7 +58,7 @@ extension KeyValue {
         return bytes.count..<bytes.count
     }
 
-    /// The key in the encoding that starts at `offset`, which has it first; nil if it is not there.
+    /// Returns the key, which is the first field of the encoding that starts at `offset`; nil if it is missing.
     static func key(encoded bytes: Span<UInt8>, from offset: Int) -> [UInt8]? {
         var reader = ProtobufReader(position: offset)
         return reader.varint(in: bytes) == 0x0A ? reader.bytes(in: bytes) : nil
@@ -95,7 +95,7 @@ extension KeyValue {
     }
 }
 
-/// Walks over protobuf fields; every length is checked against what there is.
+/// Reads protobuf fields and checks every length against the remaining bytes.
 private struct ProtobufReader {
     var position: Int
 
@@ -117,7 +117,7 @@ private struct ProtobufReader {
         return bytes.extracting(place).withUnsafeBufferPointer { Array($0) }
     }
 
-    /// Passes over a field of bytes.
+    /// Skips a length-delimited field and returns the range of its bytes.
     mutating func place(in bytes: Span<UInt8>) -> Range<Int>? {
         guard let length = self.varint(in: bytes), length <= UInt64(bytes.count - self.position) else { return nil }
         let start = self.position

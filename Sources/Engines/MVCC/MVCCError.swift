@@ -1,4 +1,5 @@
-/// An error from evaluating a request. Nothing has been changed when it is thrown, except for `.storage`.
+/// An error from evaluating a request. Nothing has been changed when it is thrown, except for `.storage`,
+/// `.corrupt` and `.damaged`.
 package struct MVCCError: Error, Sendable {
     /// The kind of refusal.
     package enum Code: String, Sendable, CaseIterable {
@@ -10,11 +11,11 @@ package struct MVCCError: Error, Sendable {
         case keyNotFound
         /// The lease does not exist.
         case leaseNotFound
-        /// A lease of that identifier exists.
+        /// A lease with that ID already exists.
         case leaseExists
-        /// An alarm says that there is no room for more.
+        /// A NOSPACE alarm is active: the store is full.
         case noSpace
-        /// An alarm says that members' states differ.
+        /// A CORRUPT alarm is active: the members' states differ.
         case corruptCluster
         /// The stored data is corrupt.
         case corrupt
@@ -28,10 +29,10 @@ package struct MVCCError: Error, Sendable {
     package var code: Code
     /// A description of the rejected request.
     package var message: String
-    /// With `.storage`: what happened below.
+    /// The underlying error, for example that of the storage for `.storage`.
     package var cause: (any Error)?
 
-    /// A refusal, described.
+    /// Creates an error.
     package init(_ code: Code, _ message: String, cause: (any Error)? = nil) {
         self.code = code
         self.message = message

@@ -2,7 +2,7 @@
 package struct Revision: Comparable, Hashable, Sendable {
     /// The store's revision after the transaction.
     package var main: Int64
-    /// The change's place in it, from 0.
+    /// The position of the change within the transaction, from 0.
     package var sub: Int32
 
     /// The change number `sub` of transaction `main`.

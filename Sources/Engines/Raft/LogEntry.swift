@@ -4,7 +4,8 @@ package struct LogEntry: Hashable, Sendable {
     package enum Kind: UInt8, Sendable {
         /// A command for the state machine.
         case command = 0
-        /// Nothing: a new leader commits one of its own term so that earlier terms' entries are committed with it.
+        /// A no-op. A new leader commits one in its own term so that the entries of earlier terms are committed with
+        /// it.
         case leadership = 1
         /// A `MembershipChange`, which takes effect on each member as soon as its log has the entry.
         case membership = 2
@@ -16,10 +17,10 @@ package struct LogEntry: Hashable, Sendable {
     package var index: LogIndex
     /// The entry type.
     package var kind: Kind
-    /// The command, opaque to Raft; of a membership entry, the encoded change.
+    /// The command, which is opaque to Raft, or the encoded change in a membership entry.
     package var data: [UInt8]
 
-    /// An entry as it stands in the log.
+    /// Creates an entry.
     package init(term: Term, index: LogIndex, kind: Kind = .command, data: [UInt8]) {
         self.term = term
         self.index = index

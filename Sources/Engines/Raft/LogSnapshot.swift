@@ -1,4 +1,4 @@
-/// The state machine's state in place of the log up to `index`.
+/// A snapshot of the state machine, which replaces the log up to `index`.
 package struct LogSnapshot: Hashable, Sendable {
     /// The last entry it contains.
     package var index: LogIndex

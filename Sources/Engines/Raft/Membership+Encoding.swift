@@ -1,5 +1,5 @@
 extension Membership {
-    /// Three lists, voters, learners, outgoing: a count of 2 bytes, then 8 bytes a member; all little-endian.
+    /// Encodes the voters, learners and outgoing voters, each as a 2-byte count and 8 bytes per member, little-endian.
     package func encoded() -> [UInt8] {
         var bytes: [UInt8] = []
         for list in [self.voters, self.learners, self.outgoing] {
@@ -21,7 +21,7 @@ extension Membership {
         self = membership
     }
 
-    /// Takes a membership off the front of `rest`.
+    /// Decodes a membership from the front of `rest` and removes those bytes.
     init?(consuming rest: inout ArraySlice<UInt8>) {
         guard let voters = Self.takeList(&rest), let learners = Self.takeList(&rest),
             let outgoing = Self.takeList(&rest)
@@ -30,7 +30,7 @@ extension Membership {
         self.init(voters: voters, learners: learners, outgoing: outgoing)
     }
 
-    /// A list whose members are in order, each once, none 0.
+    /// Decodes a list of member IDs; nil unless they are ascending, unique and not 0.
     private static func takeList(_ rest: inout ArraySlice<UInt8>) -> [NodeID]? {
         guard let low = rest.popFirst(), let high = rest.popFirst() else { return nil }
         let count = Int(low) | Int(high) << 8

@@ -5,9 +5,9 @@
 package struct Membership: Hashable, Sendable {
     /// Members whose votes count, sorted.
     package private(set) var voters: [NodeID]
-    /// Members that only follow, sorted. One that is still an outgoing voter becomes a learner for good afterwards.
+    /// The non-voting members, sorted. One that is also an outgoing voter votes until the joint configuration ends.
     package private(set) var learners: [NodeID]
-    /// The voters from before while the configuration is joint, sorted; else empty.
+    /// The previous voters during a joint configuration, sorted; otherwise empty.
     package private(set) var outgoing: [NodeID]
 
     /// A membership; a member that is in both lists counts as a voter.
@@ -21,12 +21,12 @@ package struct Membership: Hashable, Sendable {
     /// True during joint consensus, while the voters are being replaced.
     package var isJoint: Bool { !self.outgoing.isEmpty }
 
-    /// Everybody whose vote counts, sorted.
+    /// All members whose votes count, including outgoing voters, sorted.
     package var voting: [NodeID] {
         self.isJoint ? Set(self.voters).union(self.outgoing).sorted() : self.voters
     }
 
-    /// Everybody, sorted.
+    /// All members, sorted.
     package var all: [NodeID] {
         if self.learners.isEmpty && !self.isJoint { return self.voters }
         return Set(self.voters).union(self.outgoing).union(self.learners).sorted()
@@ -65,7 +65,7 @@ package struct Membership: Hashable, Sendable {
     /// The configuration after a joint one.
     var withoutOutgoing: Membership { Membership(voters: self.voters, learners: self.learners) }
 
-    /// The configuration that leads to `target`: itself, or, where more than one voter changes, a joint one.
+    /// Returns the next configuration on the way to `target`: `target`, or a joint one if more than one voter changes.
     func step(to target: Membership) -> Membership {
         let changed = Set(self.voters).symmetricDifference(target.voters)
         guard changed.count > 1 else { return target }

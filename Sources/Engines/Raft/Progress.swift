@@ -4,9 +4,9 @@ internal import DequeModule
 struct Progress: Sendable {
     /// The replication mode.
     enum Mode: Hashable, Sendable {
-        /// One message at a time, until the point is found up to which the logs agree.
+        /// The leader sends one message at a time until it finds the index up to which the logs match.
         case probing(isPaused: Bool)
-        /// Message after message without waiting for answers.
+        /// The leader sends messages without waiting for responses.
         case replicating
         /// Waiting for a snapshot that ends at this entry (nil: not sent yet) to arrive, or to be reported lost.
         case snapshot(SnapshotEnd?)
@@ -26,7 +26,7 @@ struct Progress: Sendable {
     private(set) var mode = Mode.probing(isPaused: false)
     private(set) var matchIndex = LogIndex.zero
     private(set) var nextIndex: LogIndex
-    /// The commit index that it was told last.
+    /// The commit index that was last sent to the follower.
     var toldCommitIndex = LogIndex.zero
     /// The tick at which the follower was last heard from.
     private(set) var heardAt: Int
@@ -69,7 +69,7 @@ struct Progress: Sendable {
         }
     }
 
-    /// Takes an acceptance; false when it tells nothing new.
+    /// Handles an accepted append. Returns false if the match index did not advance.
     mutating func didAccept(_ index: LogIndex) -> Bool {
         while let first = self.inFlight.first, first.lastIndex <= index { self.forgetFirst() }
         let hasAdvanced = index > self.matchIndex
@@ -86,7 +86,7 @@ struct Progress: Sendable {
         return hasAdvanced
     }
 
-    /// Takes a rejection; it may answer a message that does not matter any more.
+    /// Handles a rejected append, ignoring responses to outdated messages.
     mutating func didReject(previousIndex: LogIndex, hintIndex: LogIndex) {
         switch self.mode {
         case .replicating:
@@ -102,7 +102,7 @@ struct Progress: Sendable {
         }
     }
 
-    /// Any answer shows that messages arrive again: one more may be sent.
+    /// Handles any response. It shows that messages arrive again, so one more may be sent.
     mutating func didHear(now: Int, _ settings: RaftSettings) {
         self.heardAt = now
         self.hasAnswered = true
@@ -118,9 +118,9 @@ struct Progress: Sendable {
         self.forgetAll()
     }
 
-    /// Messages may have been lost: find out where the follower stands.
+    /// Starts probing for the follower's match index, because messages may have been lost.
     ///
-    /// `isPaused`: nothing is sent before it is heard from again.
+    /// If `isPaused` is true, nothing is sent until the follower responds again.
     mutating func startProbing(isPaused: Bool = false) {
         self.mode = .probing(isPaused: isPaused)
         self.toldCommitIndex = .zero

@@ -1,10 +1,10 @@
 /// The outcome of a proposal.
 package enum ProposalOutcome: Hashable, Sendable {
-    /// It stands in this leader's log; it is that very entry which is committed, or none.
+    /// The command is in this leader's log. It is committed at this term and index or not at all.
     case appended(term: Term, index: LogIndex)
-    /// It goes to the leader with the next `Ready`. It comes into the log by this term's leader or never: once an entry
-    /// of a later term is handed out that was not preceded by it, it is lost.
+    /// The command goes to the leader with the next `Ready`. Only this term's leader can append it, so it is lost if a
+    /// committed entry of a later term is returned before it.
     case forwarded
-    /// There is no leader, leadership is being handed over, or too much is not committed yet: try again later.
+    /// There is no leader, a leadership transfer is in progress, or too much is uncommitted. Try again later.
     case dropped
 }

@@ -1,4 +1,4 @@
-/// A contradiction that a correct member can not bring about: the member must stop.
+/// An inconsistency that a correct member cannot cause. The member must stop.
 package struct RaftError: Error, Hashable, Sendable {
     /// The kind of contradiction.
     package enum Code: String, Sendable, CaseIterable {
@@ -13,7 +13,7 @@ package struct RaftError: Error, Hashable, Sendable {
     /// A description of the problem found.
     package var message: String
 
-    /// A contradiction, described.
+    /// Creates an error.
     package init(_ code: Code, _ message: String) {
         self.code = code
         self.message = message

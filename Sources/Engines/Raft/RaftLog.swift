@@ -1,14 +1,14 @@
 internal import DequeModule
 
-/// The log as one member holds it: entries after the last snapshot, and how far they are durable, committed, applied.
+/// One member's log: the entries after the last snapshot, and the durable, committed and applied indexes.
 struct RaftLog: Sendable {
     /// The entry before the first one held: the end of the snapshot, or (0, 0).
     private(set) var base: (index: LogIndex, term: Term)
     private var entries: Deque<LogEntry>
-    /// Up to here it is on disk. Entries after it go out with the next `Ready`.
+    /// The index up to which the log is on disk. Later entries are persisted with the next `Ready`.
     private(set) var durableIndex: LogIndex
     private(set) var commitIndex: LogIndex
-    /// Up to here committed entries were handed out to be applied.
+    /// The index up to which committed entries have been returned to the caller to be applied.
     private(set) var handedOutIndex: LogIndex
     /// The size of the entries after the commit index.
     private(set) var uncommittedBytes = 0
@@ -39,7 +39,7 @@ struct RaftLog: Sendable {
 
     var lastTerm: Term { self.entries.last?.term ?? self.base.term }
 
-    /// The term at `index`, or nil where the log does not reach (any more).
+    /// Returns the term at `index`; nil if the entry is compacted or beyond the end of the log.
     func term(at index: LogIndex) -> Term? {
         if index == self.base.index { return self.base.term }
         guard index > self.base.index, index <= self.lastIndex else { return nil }
@@ -65,15 +65,15 @@ struct RaftLog: Sendable {
         return Array(self.entries[range.lowerBound..<(range.lowerBound + count)])
     }
 
-    /// Adds an entry of this member's own at the end.
+    /// Appends an entry that this member created as the leader.
     mutating func append(_ entry: LogEntry) {
         precondition(entry.index == self.lastIndex.next, "entry \(entry.index) appended after \(self.lastIndex)")
         self.entries.append(entry)
         self.uncommittedBytes += entry.weight
     }
 
-    /// Takes a leader's entries that follow an entry both have; what contradicts them is dropped (Raft §5.3).
-    /// Returns those that were new.
+    /// Appends a leader's entries that follow a matching entry, dropping any conflicting entries (Raft §5.3). Returns
+    /// the entries that were new.
     mutating func merge(_ incoming: [LogEntry]) throws(RaftError) -> ArraySlice<LogEntry> {
         guard let firstNew = incoming.firstIndex(where: { self.term(at: $0.index) != $0.term }) else { return [] }
         let start = incoming[firstNew].index
@@ -117,7 +117,7 @@ struct RaftLog: Sendable {
         return result
     }
 
-    /// Forgets entries up to `index`, which must have been handed out.
+    /// Discards the entries up to `index`, but none that have yet to be returned for applying.
     mutating func compact(through index: LogIndex) {
         let end = min(index, self.handedOutIndex)
         guard end > self.base.index, let term = self.term(at: end) else { return }
@@ -125,7 +125,7 @@ struct RaftLog: Sendable {
         self.base = (end, term)
     }
 
-    /// Starts over after a snapshot.
+    /// Replaces the log with a snapshot.
     mutating func restore(_ snapshot: LogSnapshot) {
         precondition(snapshot.index > self.commitIndex, "snapshot at \(snapshot.index), committed \(self.commitIndex)")
         self.base = (snapshot.index, snapshot.term)

@@ -2,38 +2,38 @@
 package struct RaftMessage: Hashable, Sendable {
     /// The request or response in a message.
     package enum Body: Hashable, Sendable {
-        /// "Would you (`isTrial`: pre-vote) or do you vote for me?", with the end of the candidate's log. `isForced`:
-        /// the leader itself wants it, so that having a leader is no reason to refuse.
+        /// A vote request, or a pre-vote request if `isTrial`, with the candidate's last entry. `isForced` means that
+        /// the leader asked for the election, so having a leader is no reason to refuse.
         case voteRequest(lastIndex: LogIndex, lastTerm: Term, isTrial: Bool, isForced: Bool)
-        /// The answer to it.
+        /// The response to `voteRequest`.
         case voteResponse(granted: Bool, isTrial: Bool)
-        /// Entries that follow (`previousIndex`, `previousTerm`), and how far the leader knows the log committed.
+        /// The entries that follow (`previousIndex`, `previousTerm`), and the leader's commit index.
         case append(previousIndex: LogIndex, previousTerm: Term, entries: [LogEntry], commitIndex: LogIndex)
         /// The log now equals the leader's up to `matchIndex`.
         case appendAccepted(matchIndex: LogIndex)
-        /// There is no entry (`previousIndex`, its term) here; try at `hintIndex` at the latest.
+        /// The follower has no matching entry at `previousIndex`. The leader should retry at `hintIndex` or earlier.
         case appendRejected(previousIndex: LogIndex, hintIndex: LogIndex)
-        /// "I lead." `round` counts rounds of confirmation for linearizable reads.
+        /// A leader's heartbeat. `round` numbers the confirmation rounds for linearizable reads.
         case heartbeat(commitIndex: LogIndex, round: UInt64)
-        /// The answer to it.
+        /// The response to `heartbeat`.
         case heartbeatResponse(round: UInt64)
-        /// The follower is so far behind that the leader's log no longer reaches it.
+        /// A snapshot for a follower that needs entries which the leader has already compacted.
         case snapshot(LogSnapshot)
         /// Commands for the leader to append.
         case proposal([[UInt8]])
-        /// "From which index on may I serve the read of this number?", to the leader.
+        /// A request to the leader for the read index of the read `id`.
         case readRequest(id: UInt64)
-        /// The answer to it; without an index the leader can not confirm it.
+        /// The response to `readRequest`. The index is nil if the leader cannot confirm the read.
         case readResponse(id: UInt64, index: LogIndex?)
-        /// "Start an election at once", from a leader that hands over.
+        /// A leader's request to start an election at once, sent to transfer leadership.
         case timeoutNow
     }
 
     /// The sender.
     package var from: NodeID
-    /// To whom.
+    /// The recipient.
     package var to: NodeID
-    /// The sender's term; of a trial vote, the term that the election would be about.
+    /// The sender's term; in a pre-vote, the term that the election would have.
     package var term: Term
     /// The payload.
     package var body: Body
@@ -46,8 +46,8 @@ package struct RaftMessage: Hashable, Sendable {
         self.body = body
     }
 
-    /// False for what no correct member sends and no log may hold: terms and indexes that could overflow, entries with
-    /// gaps or from a later term than their sender's, a membership that cannot be read.
+    /// False for a message that no correct member sends and no log may hold: terms or indexes that could overflow,
+    /// entries with gaps or from a later term than the sender's, or a membership that cannot be decoded.
     var isWellFormed: Bool {
         guard self.term.rawValue <= Int64.max else { return false }
         switch self.body {

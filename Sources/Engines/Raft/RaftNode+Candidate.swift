@@ -6,7 +6,7 @@ extension RaftNode {
         self.startBallot(isTrial: true)
     }
 
-    /// `isForced`: the leader asked for it, so that having a leader is no reason to refuse a vote.
+    /// Starts an election. `isForced` means that the leader asked for it, so having a leader is no reason to refuse.
     mutating func becomeCandidate(isForced: Bool = false) {
         precondition(!self.isLeader, "leader \(self.id) of term \(self.term) campaigns")
         self.role = .candidate
@@ -24,8 +24,8 @@ extension RaftNode {
         self.didVote(self.id, granted: true, isTrial: isTrial)
     }
 
-    /// Asks those once more who have not answered: a message was lost, or they still believed in the leader of before
-    /// and kept silent. Else the whole time of an election would pass in vain.
+    /// Asks again the voters that have not answered: a message was lost, or they ignored it because they still followed
+    /// the old leader. Otherwise a whole election timeout would be wasted.
     mutating func repeatBallot() {
         guard self.role != .follower, self.electionElapsed.isMultiple(of: self.settings.heartbeatTicks) else { return }
         self.askForVotes(isTrial: self.role == .preCandidate, isForced: false)

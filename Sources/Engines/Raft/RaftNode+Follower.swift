@@ -15,7 +15,7 @@ extension RaftNode {
         self.resetElectionTimer()
     }
 
-    /// A leader of this term made itself heard.
+    /// Follows a leader of this term after a message from it, and resets the election timer.
     mutating func follow(_ leader: NodeID) {
         guard self.role == .follower, self.leader == leader else {
             self.becomeFollower(term: self.term, leader: leader)
@@ -32,7 +32,7 @@ extension RaftNode {
     ) throws(RaftError) {
         self.require(.follower)
         if previous.index < self.log.commitIndex {
-            // An old message: all it can bring up to the commit index is here already.
+            // The message is outdated: this member already has all entries up to its commit index.
             self.send(.appendAccepted(matchIndex: self.log.commitIndex), to: leader)
             return
         }
@@ -47,7 +47,7 @@ extension RaftNode {
         }
         let added = try self.log.merge(entries)
         if let first = added.first {
-            // Entries that were replaced never were: neither were the memberships that they brought.
+            // Membership changes in entries that were replaced are undone.
             self.memberships.removeAll { $0.index >= first.index }
             self.adoptMembership(of: added)
         }
@@ -63,7 +63,7 @@ extension RaftNode {
             return
         }
         guard self.log.term(at: snapshot.index) != snapshot.term else {
-            // All that it stands for is here already.
+            // The log already contains everything that the snapshot covers.
             _ = self.log.commit(to: snapshot.index)
             self.send(.appendAccepted(matchIndex: snapshot.index), to: leader)
             return

@@ -33,7 +33,8 @@ extension RaftNode {
         self.sendHeartbeats()
     }
 
-    /// To whom this leader sends: all others, and those that a change not yet handed out removes, so that they hear it.
+    /// The members that this leader sends to: all others, including those that a change not yet applied removes, so
+    /// that they learn of it.
     private var peers: [NodeID] { self.progress.keys.filter { $0 != self.id }.sorted() }
 
     /// True if the member was heard from within the election timeout.
@@ -59,7 +60,7 @@ extension RaftNode {
         self.progress[peer]?.didHear(now: self.now, self.settings)
         switch message.body {
         case .appendAccepted(let matchIndex):
-            // A follower can not have more than there is; one that says so is not believed.
+            // A follower cannot have more entries than the leader, so such a response is ignored.
             guard matchIndex <= self.log.lastIndex else { return }
             self.didAdvance(peer, to: matchIndex)
             if self.transfer?.target == peer { self.continueTransfer() }
@@ -74,7 +75,7 @@ extension RaftNode {
         }
     }
 
-    /// A member holds the log up to `index`.
+    /// Records that a member has the log up to `index`, and commits what a quorum now has.
     mutating func didAdvance(_ peer: NodeID, to index: LogIndex) {
         guard self.progress[peer]?.didAccept(index) == true else { return }
         self.commitByQuorum()
@@ -99,7 +100,7 @@ extension RaftNode {
         }
     }
 
-    /// Sends every follower what it lacks, as far as it may receive, and how far the log is committed.
+    /// Sends every follower its missing entries, as far as flow control allows, and the commit index.
     mutating func replicate() {
         self.require(.leader)
         for peer in self.peers {
@@ -110,12 +111,12 @@ extension RaftNode {
 
     private func hasMore(for peer: NodeID) -> Bool {
         guard let progress = self.progress[peer], progress.mayReceive(self.settings) else { return false }
-        // While it is not known what a member has, even a message without entries finds it out.
+        // While the match index is unknown, even a message without entries helps to find it.
         if case .probing = progress.mode, progress.matchIndex < self.log.lastIndex { return true }
         return progress.nextIndex <= self.log.lastIndex
     }
 
-    /// A follower that has all entries is told at once that they are committed: somebody may wait for it there.
+    /// Sends a new commit index at once to a follower that has the entries, because a client may be waiting there.
     mutating func tellCommitIndex(to peer: NodeID) {
         guard let progress = self.progress[peer], progress.mode == .replicating,
             progress.toldCommitIndex < min(self.log.commitIndex, progress.nextIndex.previous)
@@ -123,7 +124,7 @@ extension RaftNode {
         self.sendAppend(to: peer)
     }
 
-    /// Entries sent to a member that answers, but not to them, may be lost: a message that follows them finds out.
+    /// Sends another append to a member that responds but has not acknowledged its entries, in case they were lost.
     private mutating func askAgain(_ peer: NodeID) {
         guard let progress = self.progress[peer], progress.mode == .replicating,
             progress.matchIndex < progress.nextIndex.previous
@@ -131,7 +132,7 @@ extension RaftNode {
         self.sendAppend(to: peer)
     }
 
-    /// Returns whether more could be sent after it.
+    /// Sends one append message to a peer. Returns true if more could be sent after it.
     @discardableResult
     private mutating func sendAppend(to peer: NodeID) -> Bool {
         guard let progress = self.progress[peer], progress.mayReceive(self.settings) else { return false }
@@ -168,18 +169,18 @@ extension RaftNode {
         self.send(.snapshot(snapshot), to: peer)
     }
 
-    /// A snapshot has arrived at a member: it goes on from its end, unless the member has lost it again.
+    /// Reports that a member received its snapshot. Replication resumes after it, unless the member loses it again.
     package mutating func snapshotDelivered(to peer: NodeID) {
         self.progress[peer]?.didDeliverSnapshot()
     }
 
-    /// A snapshot could not be made or did not arrive.
+    /// Reports that a snapshot could not be created or delivered.
     package mutating func snapshotFailed(for peer: NodeID) {
         guard case .snapshot = self.progress[peer]?.mode else { return }
         self.progress[peer]?.startProbing(isPaused: true)
     }
 
-    /// Messages to a member were lost: what it has is to be found out.
+    /// Reports that messages to a member were lost, so that the leader probes its log again.
     package mutating func peerUnreachable(_ peer: NodeID) {
         guard case .replicating = self.progress[peer]?.mode else { return }
         self.progress[peer]?.startProbing(isPaused: true)

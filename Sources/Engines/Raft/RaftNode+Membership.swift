@@ -1,8 +1,8 @@
-// Changes of who takes part: entries of the log, in effect on each member from when its log has them (Raft §6).
+// Membership changes. They are log entries that take effect on each member as soon as its log has them (Raft §6).
 extension RaftNode {
-    /// Proposes another membership, with what the state machine wants to know of it. Returns where the entry stands.
+    /// Proposes a new membership, with a context for the state machine. Returns the term and index of the entry.
     ///
-    /// More than one voter at a time is changed through a joint membership, which the leader leaves by itself.
+    /// A change of more than one voter goes through a joint configuration, which the leader leaves automatically.
     package mutating func propose(
         membership target: Membership,
         context: [UInt8]
@@ -26,7 +26,7 @@ extension RaftNode {
     /// committed, since it may be the only one to have that change (Raft dissertation §4.2.2).
     var mayLead: Bool { self.memberships.contains { $0.membership.isVoter(self.id) } }
 
-    /// Entries came into the log: the memberships that they bring are in effect from here on.
+    /// Puts the membership changes in newly appended entries into effect.
     mutating func adoptMembership(of entries: some Sequence<LogEntry>) {
         for entry in entries {
             guard let change = entry.membershipChange else { continue }
@@ -40,31 +40,32 @@ extension RaftNode {
         }
     }
 
-    /// An entry that changed the membership is committed: nothing before it will come back.
+    /// Handles a committed membership change: drops the earlier memberships, which can no longer be restored.
     mutating func didHandOut(_ entry: LogEntry) {
         while self.memberships.count > 1, self.memberships[1].index <= entry.index { self.memberships.removeFirst() }
         guard self.role == .leader else { return }
         let membership = self.membership
         for peer in self.progress.keys.sorted() where !membership.contains(peer) {
-            // The last it hears is that it is gone.
+            // The last message tells the member that its removal is committed.
             if peer != self.id { self.tellCommitIndex(to: peer) }
             self.progress[peer] = nil
         }
         if let transfer = self.transfer, !membership.isVoter(transfer.target) { self.transfer = nil }
         if !membership.isVoter(self.id), self.memberships.count == 1 { self.stepDown() }
-        // Those that have answered may be a quorum now; of a last voter's peers nobody is asked any more.
+        // The members that have answered may form a quorum now, and a sole voter gets no more answers.
         if self.role == .leader { self.answerConfirmedReads() }
     }
 
-    /// A joint membership is left as soon as it is committed, by whoever leads then.
+    /// Leaves a joint configuration once it is committed. The member that is the leader at that time does this.
     mutating func leaveJointMembership() {
         guard self.membership.isJoint, self.mayChangeMembership else { return }
         self.appendOwn(.membership, MembershipChange(membership: self.membership.withoutOutgoing).encoded())
     }
 
-    /// This leader has no vote any more: it hands over to the member that has most, so that nobody waits for it.
+    /// Steps down after this leader has lost its vote. It transfers leadership to the most up-to-date voter, so that
+    /// the cluster does not wait for an election timeout.
     private mutating func stepDown() {
-        // The others hear first that they go on without it.
+        // Replicate first, so that the others learn of the change.
         self.replicate()
         let progress = self.progress
         let heir = self.membership.voters.max { left, right in

@@ -1,7 +1,7 @@
-// Linearizable reads: the leader lets a quorum confirm that it leads, and names the index that a read must see.
+// Linearizable reads: the leader has a quorum confirm its leadership, then returns the index that a read must see.
 extension RaftNode {
-    /// Asks for a linearizable read; the answer comes with a `Ready`. A member that does not lead asks its leader.
-    /// Returns false if nobody can be asked now.
+    /// Requests a linearizable read; the result comes with a `Ready`. A follower forwards the request to its leader.
+    /// Returns false if there is no leader or too many reads are waiting.
     package mutating func read(_ id: UInt64) -> Bool {
         guard self.role != .leader else { return self.confirmRead(ReadQueue.Request(id: id)) }
         guard let leader = self.leader, self.askedReads.count < self.settings.readsWaitingMax else { return false }
@@ -10,11 +10,11 @@ extension RaftNode {
         return true
     }
 
-    /// As the leader: answers a read once it is confirmed. Returns false if too many wait.
+    /// Queues a read on the leader until a quorum confirms it. Returns false if too many reads are waiting.
     private mutating func confirmRead(_ request: ReadQueue.Request) -> Bool {
         guard self.reads.count + self.earlyReads.count < self.settings.readsWaitingMax else { return false }
         guard self.log.term(at: self.log.commitIndex) == self.term else {
-            // What earlier leaders committed is known only with an entry of this term (Raft §8).
+            // A leader knows the commit index only after it commits an entry of its own term (Raft §8).
             self.earlyReads.append(request)
             return true
         }
@@ -41,26 +41,26 @@ extension RaftNode {
         self.sendHeartbeats()
     }
 
-    /// The leader has committed an entry of its own term: the reads that waited for it may be asked about.
+    /// Starts confirming the reads that waited for the leader to commit an entry of its own term.
     mutating func startEarlyReads() {
         let waiting = self.earlyReads
         self.earlyReads = []
         for request in waiting { self.startRead(request) }
     }
 
-    /// A peer confirms that this member leads.
+    /// Handles a peer's confirmation that this member is the leader.
     mutating func didConfirmRead(round: UInt64, by peer: NodeID) {
         self.reads.confirm(round: round, by: peer)
         self.answerConfirmedReads()
     }
 
-    /// Answers what a quorum stands behind by now, and goes on to the next round.
+    /// Answers the reads that a quorum has confirmed, and starts the next round if reads are waiting.
     mutating func answerConfirmedReads() {
         repeat {
             let (confirmed, isNextDue) = self.reads.takeConfirmed(self: self.id, in: self.membership)
             for read in confirmed { self.answer(read) }
             if isNextDue { self.startReadRound() }
-            // Nobody else will answer to that round.
+            // A sole voter gets no responses, so it confirms the next round itself.
         } while self.membership.isSoleVoter(self.id) && self.reads.count > 0
     }
 
@@ -72,7 +72,7 @@ extension RaftNode {
         self.send(.readResponse(id: read.request.id, index: read.index), to: origin)
     }
 
-    /// A peer asks about a read of its own.
+    /// Handles a peer's request for a read index.
     mutating func answerRead(_ id: UInt64, for peer: NodeID) {
         let request = ReadQueue.Request(id: id, origin: peer)
         guard self.role == .leader, self.confirmRead(request) else {
@@ -81,7 +81,7 @@ extension RaftNode {
         }
     }
 
-    /// The leader answers about a read of this member's.
+    /// Handles the leader's response to this member's request for a read index.
     mutating func didAnswerRead(_ id: UInt64, _ index: LogIndex?) {
         guard let place = self.askedReads.firstIndex(where: { $0.id == id }) else { return }
         self.askedReads.remove(at: place)
@@ -92,7 +92,7 @@ extension RaftNode {
         }
     }
 
-    /// Leadership changes: nothing that was asked before will be answered.
+    /// Abandons all pending reads after a change of leadership.
     mutating func abandonReads() {
         for request in self.reads.abandonAll() + self.earlyReads {
             if let origin = request.origin {
@@ -106,7 +106,8 @@ extension RaftNode {
         self.askedReads = []
     }
 
-    /// Questions and answers get lost: what took as long as an election may is asked again by the caller.
+    /// Abandons the reads that the leader has not answered within an election timeout, because messages can get lost.
+    /// The caller requests them again.
     mutating func abandonUnansweredReads() {
         let late = self.askedReads.prefix { self.now - $0.askedAt >= self.settings.electionTicks }
         guard !late.isEmpty else { return }

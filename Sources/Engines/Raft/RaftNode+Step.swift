@@ -1,7 +1,7 @@
 extension RaftNode {
-    /// A message arrived. Throws when it contradicts what is committed here: then the member must stop.
+    /// Processes a received message. Throws if it conflicts with committed entries; the member must then stop.
     package mutating func step(_ message: RaftMessage) throws(RaftError) {
-        // A message for somebody else, or from nobody: dropped, for it can only come from a mix-up of addresses.
+        // A message for another member, or from this one, can only come from a mix-up of addresses.
         guard message.to == self.id, message.from != self.id else { return }
         guard message.isWellFormed else { return }
         if message.term > self.term {
@@ -13,7 +13,7 @@ extension RaftNode {
         try self.stepCurrent(message)
     }
 
-    /// A message of the present term.
+    /// Processes a message of the current term.
     private mutating func stepCurrent(_ message: RaftMessage) throws(RaftError) {
         switch message.body {
         case .voteRequest(let lastIndex, let lastTerm, let isTrial, _):
@@ -38,7 +38,7 @@ extension RaftNode {
             self.follow(message.from)
             self.install(snapshot, from: message.from)
         case .timeoutNow:
-            // Straight to the vote: the leader knows that this log is complete, and wants to be unseated.
+            // Skip the pre-vote: the leader knows that this log is complete, and wants to be replaced.
             guard self.mayLead, self.role != .leader else { return }
             self.becomeCandidate(isForced: true)
         case .proposal(let commands):
@@ -57,12 +57,12 @@ extension RaftNode {
     private mutating func acceptsNewerTerm(of message: RaftMessage) -> Bool {
         switch message.body {
         case .voteRequest(_, _, let isTrial, let isForced):
-            // Whoever hears a leader does not help to unseat it (dissertation §4.2.3).
+            // A member that hears from a leader does not help to replace it (dissertation §4.2.3).
             let hearsLeader = self.leader != nil && self.electionElapsed < self.settings.electionTicks
             if hearsLeader && !isForced { return false }
             if !isTrial { self.becomeFollower(term: message.term, leader: nil) }
         case .voteResponse(let granted, let isTrial):
-            // A granted trial carries the term that was asked about, which has not begun.
+            // A granted pre-vote carries the proposed term, which has not begun.
             if !(isTrial && granted) { self.becomeFollower(term: message.term, leader: nil) }
         case .append, .heartbeat, .snapshot, .timeoutNow:
             self.becomeFollower(term: message.term, leader: message.from)
@@ -72,7 +72,7 @@ extension RaftNode {
         return true
     }
 
-    /// Tells a member that lives in an older term what the term is, so that it does not stay behind for ever.
+    /// Tells a member with an older term the current term, so that it does not stay behind forever.
     private mutating func answerStale(_ message: RaftMessage) {
         switch message.body {
         case .append, .heartbeat, .snapshot:
@@ -83,8 +83,8 @@ extension RaftNode {
             self.answerRead(id, for: message.from)
         case .voteRequest, .voteResponse, .appendAccepted, .appendRejected, .heartbeatResponse, .readResponse,
             .timeoutNow, .proposal:
-            // A command that was meant for an earlier leader is not taken: its sender finds out by the first entry of
-            // this term that it is lost, and may then propose it again without doing it twice.
+            // A command for an earlier leader is dropped. Its sender learns from the first entry of this term that the
+            // command is lost, and can then propose it again without it being applied twice.
             break
         }
     }

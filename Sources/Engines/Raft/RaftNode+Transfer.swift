@@ -1,8 +1,8 @@
-// Leadership that is handed over on purpose (Raft dissertation §3.10).
+// Leadership transfer (Raft dissertation §3.10).
 extension RaftNode {
-    /// Hands leadership over: brings the member up to date, then lets it start an election at once.
+    /// Transfers leadership: brings the target up to date, then tells it to start an election at once.
     ///
-    /// Until that is decided commands are not taken. Given up after as long as an election may take.
+    /// No commands are accepted during the transfer. It is abandoned after an election timeout.
     package mutating func transferLeadership(to target: NodeID) throws(RaftRefusal) {
         guard self.role == .leader else { throw RaftRefusal(.notLeader) }
         guard target != self.id, self.membership.isVoter(target), self.progress[target] != nil else {
@@ -13,15 +13,15 @@ extension RaftNode {
         self.continueTransfer()
     }
 
-    /// Lets the target campaign if it has everything.
+    /// Tells the transfer's target to start an election once it has the whole log.
     mutating func continueTransfer() {
         guard let transfer = self.transfer else { return }
         guard self.progress[transfer.target]?.matchIndex == self.log.lastIndex else { return }
         self.send(.timeoutNow, to: transfer.target)
     }
 
-    /// Commands from a peer, of this term. While leadership is handed over they are held back: they are lost if that
-    /// succeeds, and taken if it does not.
+    /// Appends the commands that a peer forwarded in this term. During a leadership transfer they are held back: they
+    /// are lost if it succeeds, and appended if it fails.
     mutating func take(_ commands: [[UInt8]]) {
         guard self.role == .leader else { return }
         guard self.transfer == nil else {
@@ -36,7 +36,7 @@ extension RaftNode {
     /// The approximate limit on proposals held back during a leadership transfer.
     private static let heldProposalsMax = 10_000
 
-    /// Leadership was not handed over: what was held back is taken.
+    /// Appends the commands that were held back, after a leadership transfer has failed.
     mutating func releaseHeldProposals() {
         guard !self.heldProposals.isEmpty, self.role == .leader, self.transfer == nil else { return }
         let held = self.heldProposals
@@ -44,7 +44,7 @@ extension RaftNode {
         self.take(held)
     }
 
-    /// A new term begins: commands for the leader of the one before are lost, all of them.
+    /// Drops all commands meant for the previous leader when a new term begins.
     mutating func forgetProposals() {
         self.heldProposals = []
         self.forwarding = []

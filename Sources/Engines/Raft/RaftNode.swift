@@ -1,10 +1,10 @@
 internal import Core
 
-/// One member's Raft: a value without clock, disk or network.
+/// The Raft state machine of one member: a value that uses no clock, disk or network.
 ///
-/// Input is `tick`, `step`, `propose` and `read`; output is one `Ready` at a time, of which the caller does all, then
-/// calls `advance`. With pre-vote (a member that can not win disturbs nobody) and check-quorum (a leader that reaches
-/// no majority steps down), so that a partition never leaves two that both believe to lead for long.
+/// The inputs are `tick`, `step`, `propose` and `read`. The output is one `Ready` at a time; the caller does all of its
+/// work and then calls `advance`. It implements pre-vote (a member that cannot win disturbs nobody) and check-quorum (a
+/// leader that reaches no majority steps down), so a partition never leaves two leaders for long.
 package struct RaftNode: Sendable {
     /// A member's Raft role in its term.
     package enum Role: String, Sendable {
@@ -16,8 +16,8 @@ package struct RaftNode: Sendable {
     }
 
     let settings: RaftSettings
-    /// The memberships that the log knows of, with the entry that brought each, in order. The first is that of the
-    /// last change that was handed out; there is always one.
+    /// The memberships in the log, in order, each with the index of its entry. It is never empty: the first element is
+    /// from the last change that was returned for applying.
     var memberships: [(index: LogIndex, membership: Membership)]
     /// The membership from the latest configuration entry, committed or not (Raft §6).
     package var membership: Membership { self.memberships[self.memberships.count - 1].membership }
@@ -34,16 +34,16 @@ package struct RaftNode: Sendable {
     var reads = ReadQueue()
     /// Reads that arrived before the leader has committed an entry of its own term.
     var earlyReads: [ReadQueue.Request] = []
-    /// Reads that this member has asked its leader about, and when.
+    /// The reads that this member has forwarded to its leader, with the tick of each request.
     var askedReads: [(id: UInt64, askedAt: Int)] = []
-    /// Commands that go to the leader with the next `Ready`, and what they weigh.
+    /// The commands that go to the leader with the next `Ready`; `forwardingBytes` is their size.
     var forwarding: [[UInt8]] = []
     var forwardingBytes = 0
     /// Commands of this term that came from others while leadership was being handed over.
     var heldProposals: [[UInt8]] = []
-    /// To whom this leader hands over, and when it gives up on it.
+    /// The target of the current leadership transfer, and the tick at which the transfer is abandoned.
     var transfer: (target: NodeID, deadline: Int)?
-    /// This leader's first entry.
+    /// The index of this leader's first entry.
     var leadershipIndex = LogIndex.zero
     /// The logical clock, in ticks.
     var now = 0
@@ -54,9 +54,10 @@ package struct RaftNode: Sendable {
     var pending = Ready()
     private var persistedHardState: HardState
 
-    /// A member as it is started: with what its disk holds.
+    /// Creates a member from its persisted state.
     ///
-    /// `base` is the entry before the first of `entries`; `appliedIndex` is where the state machine stands.
+    /// `base` is the entry before the first of `entries`; `appliedIndex` is the last entry that the state machine
+    /// applied.
     package init(
         settings: RaftSettings,
         membership: Membership,
@@ -80,18 +81,18 @@ package struct RaftNode: Sendable {
         self.resetElectionTimer()
     }
 
-    /// This member.
+    /// This member's ID.
     package var id: NodeID { self.settings.id }
-    /// Up to here the log is committed.
+    /// The index of the last committed entry.
     package var commitIndex: LogIndex { self.log.commitIndex }
-    /// The end of the log.
+    /// The index of the last entry.
     package var lastIndex: LogIndex { self.log.lastIndex }
     /// True if this member is the leader.
     package var isLeader: Bool { self.role == .leader }
 
     // MARK: Input
 
-    /// One unit of time passes.
+    /// Advances the logical clock by one tick.
     package mutating func tick() {
         self.now += 1
         self.electionElapsed += 1
@@ -126,7 +127,7 @@ package struct RaftNode: Sendable {
         return .appended(term: entry.term, index: entry.index)
     }
 
-    /// Forgets entries up to `index`: the state machine has them durably.
+    /// Discards the entries up to `index`, which the state machine has stored durably.
     package mutating func compact(through index: LogIndex) {
         self.log.compact(through: index)
     }
@@ -156,7 +157,7 @@ package struct RaftNode: Sendable {
         return ready
     }
 
-    /// All of `ready` is done: what it had to persist is durable.
+    /// Reports that the caller has done all work in `ready`, and that what it had to persist is durable.
     package mutating func advance(_ ready: Ready) {
         if let state = ready.hardState { self.persistedHardState = state }
         guard let last = ready.entries.last, self.log.term(at: last.index) == last.term else { return }
@@ -164,7 +165,7 @@ package struct RaftNode: Sendable {
         if self.role == .leader { self.didAdvance(self.id, to: last.index) }
     }
 
-    /// Traps before a state that contradicts itself, or what is on disk, gets to the disk or to a peer.
+    /// Traps if the state is inconsistent with itself or with the disk, before it can reach the disk or a peer.
     private func checkInvariants() {
         self.log.checkInvariants()
         let persisted = self.persistedHardState
@@ -182,7 +183,7 @@ package struct RaftNode: Sendable {
 
     // MARK: For the roles
 
-    /// Traps in any other role.
+    /// Traps unless this member has the given role.
     func require(_ role: Role, in function: StaticString = #function) {
         precondition(self.role == role, "\(function) is for a \(role), not a \(self.role)")
     }
@@ -204,8 +205,8 @@ package struct RaftNode: Sendable {
         self.forwardingBytes = 0
     }
 
-    /// Queues a message. A leader's vouches for nothing on its disk but its term, which a sole voter that has just
-    /// elected itself has not written yet: forgotten in a crash, that term could get another leader.
+    /// Queues a message. A leader's messages need not wait for its disk once its term is persisted. A sole voter that
+    /// has just elected itself has not written its term yet; if a crash lost it, that term could get a second leader.
     mutating func send(_ body: RaftMessage.Body, to peer: NodeID, term: Term? = nil) {
         precondition(peer != self.id, "\(self.role) \(peer) sends to itself")
         let message = RaftMessage(from: self.id, to: peer, term: term ?? self.term, body: body)
@@ -218,8 +219,8 @@ package struct RaftNode: Sendable {
 
     mutating func resetElectionTimer() {
         self.electionElapsed = 0
-        // Half of the time is apart enough: members do not tick in step either, a trial ballot comes first, and is
-        // repeated soon. So writes go on within one and a half times of it after a leader's death.
+        // Half the timeout is enough jitter: members do not tick in step, and a pre-vote comes first and is repeated
+        // soon. So writes resume within one and a half election timeouts after a leader fails.
         let spread = UInt64(max(1, self.settings.electionTicks / 2))
         self.electionTimeout = self.settings.electionTicks + Int(self.random.next() % spread)
     }

@@ -2,13 +2,13 @@
 package struct RaftRefusal: Error, Hashable, Sendable {
     /// The kind of reason.
     package enum Code: String, Sendable, CaseIterable {
-        /// Only the leader can.
+        /// Only the leader can serve the request.
         case notLeader
-        /// A change of membership, or what an earlier leader left, is not applied yet.
+        /// A membership change, or an entry from an earlier leader, has not been applied yet.
         case changeUnderway
         /// Leadership is being handed over.
         case transferUnderway
-        /// It makes no sense: nobody could vote, or the member can not lead.
+        /// The request is invalid: for example, no voter would remain, or the target cannot be the leader.
         case invalid
     }
 

@@ -3,7 +3,7 @@
 /// Confirmation goes in rounds of heartbeats. Reads that arrive while a round is under way share the next one, which
 /// starts when the present one is confirmed: however many reads there are, there is one round per round trip.
 struct ReadQueue: Sendable {
-    /// A read, by whose number it is known to this member, or to the one that asked.
+    /// A read, with the ID that the requesting member gave it.
     struct Request: Sendable {
         var id: UInt64
         /// The requesting member; nil for this one.
@@ -16,9 +16,9 @@ struct ReadQueue: Sendable {
         var index: LogIndex
     }
 
-    /// Those that the present round confirms.
+    /// The reads that the current round confirms.
     private var current: [Confirmed] = []
-    /// Those that wait for the next round.
+    /// The reads that wait for the next round.
     private var next: [Confirmed] = []
     /// The newest round that each peer has confirmed.
     private var confirmed: [NodeID: UInt64] = [:]
@@ -28,7 +28,7 @@ struct ReadQueue: Sendable {
 
     var count: Int { self.current.count + self.next.count }
 
-    /// Adds a read of everything committed by now. Returns whether a round is to be started for it.
+    /// Adds a read at the commit index `index`. Returns true if the caller must start a round for it.
     mutating func add(_ request: Request, index: LogIndex) -> Bool {
         self.next.append(Confirmed(request: request, index: index))
         return !self.isUnderway
@@ -43,13 +43,13 @@ struct ReadQueue: Sendable {
         self.next = []
     }
 
-    /// Takes a peer's confirmation; one of a round that has not begun counts for nothing.
+    /// Records a peer's confirmation, ignoring one for a round that has not begun.
     mutating func confirm(round: UInt64, by peer: NodeID) {
         guard round <= self.round else { return }
         self.confirmed[peer] = max(self.confirmed[peer] ?? 0, round)
     }
 
-    /// The reads that a quorum stands behind by now; and whether others wait for a round of their own.
+    /// Removes and returns the reads that a quorum has confirmed. `isNextDue` is true if others need a new round.
     mutating func takeConfirmed(self id: NodeID, in membership: Membership) -> (reads: [Confirmed], isNextDue: Bool) {
         guard self.isUnderway else { return ([], !self.next.isEmpty) }
         let confirmed = self.confirmed

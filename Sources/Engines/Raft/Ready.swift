@@ -26,7 +26,7 @@ package struct Ready: Hashable, Sendable {
     package var mustSync = false
     /// Messages of a leader, which need not wait for its own disk.
     package var earlyMessages: [RaftMessage] = []
-    /// Messages that vouch for what is persisted.
+    /// The messages that may be sent only after the state and the entries are persisted.
     package var messages: [RaftMessage] = []
     /// Entries to apply: committed, and durable here.
     package var committed: [LogEntry] = []

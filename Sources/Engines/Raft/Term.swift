@@ -14,6 +14,6 @@ package struct Term: Comparable, Hashable, Sendable, CustomStringConvertible {
         left.rawValue < right.rawValue
     }
 
-    /// The term that an election started now would be about.
+    /// The term that a new election would have.
     package var next: Term { Term(self.rawValue &+ 1) }
 }

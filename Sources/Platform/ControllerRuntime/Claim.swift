@@ -3,21 +3,21 @@ package import KubernetesAPI
 package import KubernetesClient
 package import Wire
 
-/// Sorts the objects that an owner's selector finds, or that it owns: those to keep, to adopt, to let go.
+/// Classifies the objects that an owner controls or selects into those to keep, to adopt and to release.
 package struct Claim<Dependent: TypedMessage> {
-    /// Owned, and found by the selector.
+    /// The objects that match the selector and are owned, including those being adopted.
     package var owned: [Dependent] = []
     /// The writes that adopt orphans matching the selector and release objects that no longer match.
     package var writes: [Write] = []
 
     private let finalizer: String?
 
-    /// Sorts the objects of one owner.
+    /// Classifies the objects of one owner.
     ///
     /// - Parameters:
-    ///   - canAdopt: the owner is not being deleted.
-    ///   - finalizer: what holds the owner's objects until it has taken note of their end.
-    ///   - isEligible: what else than the selector decides whether an object can be the owner's.
+    ///   - canAdopt: true if the owner is not being deleted.
+    ///   - finalizer: the finalizer that keeps the owner's objects until it has recorded their end.
+    ///   - isEligible: a condition, besides the selector, for an object to belong to the owner.
     package init(
         by owner: some TypedMessage,
         selector: LabelSelector,
@@ -28,7 +28,7 @@ package struct Claim<Dependent: TypedMessage> {
     ) {
         self.finalizer = finalizer
         let metadata = owner.objectMeta
-        // By indexes, so that a thousand owners in one namespace do not each read the pods of all others.
+        // Indexes keep a thousand owners in one namespace from each reading the pods of all others.
         let controlled = world.list(Dependent.self, by: .owner, metadata.uid).filter {
             $0.objectMeta.namespace == metadata.namespace && $0.objectMeta.controllerReference != nil
         }

@@ -1,8 +1,8 @@
 package import Core
 package import KubernetesClient
 
-/// Keeps one kind of object as its spec says. A controller decides and does nothing: the runner calls `reconcile` when
-/// something it watches has changed, and carries out what that returns.
+/// Reconciles one kind of object with its spec. A controller only decides and has no side effects: the runner calls
+/// `reconcile` when a watched object changes, and carries out the actions that it returns.
 package protocol Controller: Sendable {
     /// The work queue key, usually that of an object.
     associatedtype Key: Hashable & Comparable & Sendable = ObjectKey
@@ -21,8 +21,9 @@ package protocol Controller: Sendable {
     /// writes of this process.
     func reconcile(_ key: Key, _ world: borrowing World, now: Instant) -> Reconciliation
 
-    /// Runs `decide`, which takes a snapshot and reconciles one key. By default keys are reconciled concurrently; a
-    /// controller that remembers across keys takes a lock here, so that no older snapshot follows a newer one.
+    /// Runs `decide`, which takes a snapshot and reconciles one key. By default keys are reconciled concurrently. A
+    /// controller that keeps state across keys takes a lock here, so that it never sees an older snapshot after a newer
+    /// one.
     func withTurn(_ decide: () -> Reconciliation) -> Reconciliation
 }
 

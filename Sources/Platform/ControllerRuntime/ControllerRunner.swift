@@ -9,9 +9,9 @@ internal import Wire
 ///
 /// State: `Mutex`. Work on one key is never done twice at a time.
 package final class ControllerRunner<C: Controller>: Sendable {
-    /// Keys worked on at a time.
+    /// The maximum number of keys that are reconciled concurrently.
     static var workersMax: Int { 8 }
-    /// The longest sleep: a clock that was set meanwhile, or stood still while the machine slept, is noticed by then.
+    /// The maximum sleep, which bounds how late a clock change or a machine suspend is noticed.
     private static var sleepMax: Duration { .seconds(60) }
 
     private let controller: C
@@ -181,7 +181,7 @@ package final class ControllerRunner<C: Controller>: Sendable {
             for write in decision.writes { try await self.execute(write) }
             if let failure = decision.failure { throw WriteExecutor.NotYet(description: failure) }
         } catch {
-            // Why the work could not be done is worth knowing; that this could not be told either is not.
+            // Try to report the failure in the status, but throw the original error even if that write fails.
             if !Task.isCancelled, let write = decision.conclusion?("\(error)") { try? await self.execute(write) }
             throw error
         }
@@ -204,7 +204,7 @@ package final class ControllerRunner<C: Controller>: Sendable {
         let now = self.clock.now()
         self.queue.withLock { queue in
             if failed { queue.addRateLimited(key, now: now) } else { queue.forget(key) }
-            // By a clock that was set back meanwhile the moment may be years away.
+            // If the clock was set back meanwhile, the requeue time may be years away.
             if let requeueAt { queue.add(key, at: now < decidedAt ? now : requeueAt) }
             queue.finish(key)
         }

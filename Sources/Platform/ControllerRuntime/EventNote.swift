@@ -17,9 +17,9 @@ package struct EventNote: Hashable, Sendable {
     package var object: CoreV1.ObjectReference
     /// The event type: `Normal` or `Warning`.
     package var type: EventType
-    /// One word for programs.
+    /// The event's machine-readable reason, a single word.
     package var reason: String
-    /// A sentence for people.
+    /// The event's human-readable message.
     package var message: String
     /// The suffix appended to the message once it is known.
     package var suffix: Suffix
@@ -41,7 +41,7 @@ package struct EventNote: Hashable, Sendable {
         )
     }
 
-    /// Describes an event about an object of which this reference is known.
+    /// Describes an event about the referenced object.
     package init(
         object: CoreV1.ObjectReference,
         type: EventType,

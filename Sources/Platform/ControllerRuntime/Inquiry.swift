@@ -3,8 +3,8 @@ package import KubernetesAPI
 package import KubernetesClient
 internal import Wire
 
-/// Requests that have to come before a decision, for what no informer holds. Each case derives the reconciliation,
-/// which may inquire again, from the answers; they are in the order of the requests.
+/// Requests for data that no informer caches, which must be answered before a decision. Each case's `decide` gets the
+/// answers in request order and returns the reconciliation, which may inquire again.
 package enum Inquiry: Sendable {
     /// The JSON of an answer, or the reason why there is none.
     package typealias Answer = Result<JSONValue, any Error>

@@ -8,7 +8,7 @@ extension MetaV1.ObjectMeta {
 }
 
 extension MetaV1.OwnerReference {
-    /// A reference to the object that manages others.
+    /// Creates a controller reference to `owner`.
     package init(controller owner: some TypedMessage) {
         let metadata = owner.objectMeta
         let kind = type(of: owner).groupVersionKind
@@ -22,7 +22,7 @@ extension MetaV1.OwnerReference {
         }
     }
 
-    /// The owner is of a kind, in whatever version.
+    /// Returns true if the reference has the group and kind of `type`, in any version.
     package func isOwner<T: TypedMessage>(ofKind type: T.Type) -> Bool {
         let kind = T.groupVersionKind
         return self.kind == kind.kind

@@ -5,7 +5,7 @@ package import Wire
 package struct ProviderCall: Sendable {
     /// A call that failed, or whose answer is invalid.
     package struct Failure: Error, Hashable, CustomStringConvertible {
-        /// Characters of a provider's text that reach events and logs.
+        /// The maximum length of a provider's error text in events and logs.
         private static let lengthMax = 500
 
         package let description: String
@@ -20,7 +20,7 @@ package struct ProviderCall: Sendable {
     /// The response, or the reason why there is none.
     package typealias Answer = Result<Message, Failure>
 
-    /// The request, whose type tells the method.
+    /// The request. Its type identifies the method.
     package let request: Message
     let send: @Sendable (GRPCClient, _ timeout: Duration) async throws -> Message
 

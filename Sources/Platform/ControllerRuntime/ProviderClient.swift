@@ -2,7 +2,7 @@ package import RPC
 
 /// Sends calls to the cloud provider, each with a deadline.
 package struct ProviderClient: Sendable {
-    /// Calls of one inquiry that are in flight at a time.
+    /// The maximum number of concurrent calls for one inquiry.
     private static let concurrencyMax = 16
 
     let rpc: GRPCClient

@@ -2,16 +2,16 @@ package import KubernetesAPI
 package import KubernetesClient
 package import Wire
 
-/// A resource that a controller looks at.
+/// A resource that a controller watches, and the mapping from its changes to work keys.
 package struct Watch<Key: Hashable & Comparable & Sendable>: Sendable {
     /// The watched resource; nil for all custom resources.
     package let resource: GroupVersionResource?
     /// The indexes by which the controller looks objects up.
     package let indexes: [ObjectIndex]
-    /// The work that a change of an object of a resource makes; the world has the change in it already.
+    /// Maps an object's change to the keys to enqueue. The world already includes the change.
     package let keys: @Sendable (GroupVersionResource, ObjectChange, borrowing World) -> [Key]
 
-    /// A watch whose changes make the work that `keys` says.
+    /// Creates a watch that enqueues the keys that `keys` returns for each change.
     package init(
         _ resource: GroupVersionResource,
         indexes: [ObjectIndex] = [],
@@ -22,7 +22,7 @@ package struct Watch<Key: Hashable & Comparable & Sendable>: Sendable {
         self.keys = { keys($1, $2) }
     }
 
-    /// A watch of the metadata of all custom resources, as their definitions come and go.
+    /// Returns a watch of the metadata of all custom resources, which follows CRDs as they are added and removed.
     package static func custom(
         indexes: [ObjectIndex] = [],
         keys: @escaping @Sendable (GroupVersionResource, ObjectChange, borrowing World) -> [Key]
@@ -41,7 +41,7 @@ package struct Watch<Key: Hashable & Comparable & Sendable>: Sendable {
 }
 
 extension Watch where Key == ObjectKey {
-    /// The objects that the work is about.
+    /// Returns a watch that enqueues each changed object's own key.
     package static func objects<T: TypedMessage>(_ type: T.Type, indexes: [ObjectIndex] = []) -> Watch {
         Watch(T.resource, indexes: indexes) { change, _ in [ObjectKey(change.metadata)] }
     }
@@ -51,8 +51,8 @@ extension Watch where Key == ObjectKey {
         Watch(T.resource, indexes: indexes) { _, _ in [] }
     }
 
-    /// Objects that belong to those that the work is about. An object without a controller makes work for every
-    /// `Owner` of its namespace whose selector, as `selector` reads it, finds it: it may be adopted.
+    /// Returns a watch of dependents that enqueues their controlling `Owner`. For an orphan, it enqueues every `Owner`
+    /// in the namespace whose selector matches, because one of them may adopt it.
     package static func dependents<T: TypedMessage, Owner: TypedMessage>(
         _ type: T.Type,
         of owner: Owner.Type,

@@ -4,8 +4,8 @@ internal import KubernetesClient
 internal import Wire
 
 extension Write {
-    /// Changes fields of the metadata of an object that nobody else has changed since it was read. It is a patch:
-    /// the roles of controllers let them replace objects of their own kind, but not, as a rule, others.
+    /// Patches an object's metadata, provided that the object is unchanged since it was read. It is a patch because the
+    /// RBAC roles of controllers usually allow updates only of their own kind.
     package static func patchMetadata(
         _ metadata: MetaV1.ObjectMeta,
         in resource: GroupVersionResource,
@@ -17,7 +17,7 @@ extension Write {
         return Write(.patch(resource, ObjectKey(metadata), ["metadata": .object(patch)])).tolerating(.notFound)
     }
 
-    /// The same for an object's owners.
+    /// Patches an object's owner references, provided that the object is unchanged since it was read.
     package static func patchOwners(
         _ owners: [MetaV1.OwnerReference],
         of metadata: MetaV1.ObjectMeta,
@@ -26,7 +26,7 @@ extension Write {
         .patchMetadata(metadata, in: resource, ["ownerReferences": .array(owners.map(\.underlying.jsonValue))])
     }
 
-    /// The same for an object's finalizers.
+    /// Patches an object's finalizers, provided that the object is unchanged since it was read.
     package static func patchFinalizers(
         _ finalizers: [String],
         of metadata: MetaV1.ObjectMeta,

@@ -3,14 +3,14 @@ package import KubernetesAPI
 package import KubernetesClient
 package import Wire
 
-/// One change to be made through the API, and what to tell about it.
+/// One API write, with the events to record for it.
 package struct Write: Hashable, Sendable {
     /// The change.
     package enum Action: Hashable, Sendable {
         case create(Message)
         case update(Message)
         case updateStatus(Message)
-        /// Replaces another part of an object: `finalize`.
+        /// Replaces another subresource of an object, such as `finalize`.
         case updateSubresource(Message, String)
         /// Replaces the `scale` subresource of an object of any kind, as it was read.
         case updateScale(GroupVersionResource, AutoscalingV1.Scale)
@@ -25,11 +25,11 @@ package struct Write: Hashable, Sendable {
         case delete(GroupVersionResource, ObjectKey, DeleteOptions)
         /// Deletes all objects of a resource in a namespace.
         case deleteAll(GroupVersionResource, namespace: String)
-        /// Goes on only if the server has no object of a resource in a namespace.
+        /// Fails unless the server has no objects of a resource in a namespace.
         case requireNone(GroupVersionResource, namespace: String)
-        /// Goes on only if the server has no such object of this uid; of an empty one: none of this name.
+        /// Fails unless the object with this UID is gone from the server. With an empty UID, the name must be unused.
         case requireGone(GroupVersionResource, ObjectKey, uid: String)
-        /// Goes on only if the server has no other version of an object than this one; of an empty one: no object.
+        /// Fails unless the object on the server has this resource version. With an empty one, it must not exist.
         case requireVersion(GroupVersionResource, ObjectKey, String)
     }
 
@@ -39,7 +39,7 @@ package struct Write: Hashable, Sendable {
     package var onSuccess: EventNote?
     /// The event to record if the write is rejected.
     package var onFailure: EventNote?
-    /// Refusals that mean that there is nothing left to do.
+    /// The error reasons that count as success, because nothing is left to do.
     package var tolerated: Set<StatusReason> = []
 
     /// Describes a change.
@@ -94,7 +94,7 @@ package struct Write: Hashable, Sendable {
             || error.isNamespaceTerminating
     }
 
-    /// The same write, content with these refusals.
+    /// Returns this write with additional tolerated error reasons.
     package func tolerating(_ reasons: StatusReason...) -> Write {
         var write = self
         write.tolerated.formUnion(reasons)

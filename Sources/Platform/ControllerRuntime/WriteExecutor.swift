@@ -3,7 +3,7 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Wire
 
-/// Carries out writes, and tells the informers what came of them.
+/// Carries out writes and updates the informers' caches with the results.
 struct WriteExecutor: Sendable {
     let client: KubernetesClient
     let informers: SharedInformers
@@ -13,7 +13,7 @@ struct WriteExecutor: Sendable {
         var description: String
     }
 
-    /// The name of the object that was written.
+    /// Performs an action and returns the name of the object that was written.
     func execute(_ action: Write.Action) async throws -> String {
         switch action {
         case .create(let object):
@@ -27,7 +27,7 @@ struct WriteExecutor: Sendable {
         case .updateSubresource(let object, let subresource):
             return try await self.update(object, subresource: subresource)
         case .updateScale(let resource, let scale):
-            // In JSON, which the scale of every kind takes.
+            // JSON is used because the scale subresource of every kind accepts it.
             var request = APIRequest.scale(.update, of: ObjectKey(scale.metadata), in: resource)
             request.setBody(json: scale.underlying.jsonValue)
             _ = try await self.client.json(request)
@@ -92,7 +92,7 @@ struct WriteExecutor: Sendable {
             name: key.name,
             subresource: subresource
         )
-        // A namespace whose finalizer is off is gone, though the answer shows it.
+        // A finalized namespace is gone, although the response still shows it.
         guard subresource != "finalize" else { return key.name }
         return self.observe(updated, resource)
     }
@@ -138,7 +138,8 @@ struct WriteExecutor: Sendable {
         }
     }
 
-    /// The informers ask: a controller's own account may write what it decides, not read all that it decides from.
+    /// Checks a resource version with the informers' client, because a controller's own service account may not be
+    /// allowed to read all of the objects that it decides from.
     private func requireVersion(_ version: String, resource: GroupVersionResource, key: ObjectKey) async throws {
         let metadata: MetaV1.ObjectMeta? = try await self.informers.refresh(key, in: resource).map { $0[1] }
         guard metadata?.resourceVersion ?? "" == version else {
@@ -148,8 +149,8 @@ struct WriteExecutor: Sendable {
 
     private func observe(_ object: Message, _ resource: GroupVersionResource) -> String {
         let metadata: MetaV1.ObjectMeta = object[1]
-        // A write that takes off the last finalizer ends the object, so its answer shows what is no more. Pods and
-        // namespaces have other reasons to stay.
+        // Removing the last finalizer deletes the object, so the response must not be cached. Pods and namespaces have
+        // other reasons to stay.
         let staysWithoutFinalizer = resource == CoreV1.Pod.resource || resource == CoreV1.Namespace.resource
         if metadata.deletionTimestamp == nil || !metadata.finalizers.isEmpty || staysWithoutFinalizer {
             self.informers.observe(written: object, in: resource)

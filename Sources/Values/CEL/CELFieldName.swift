@@ -1,12 +1,12 @@
-/// Names of fields as expressions write them (Kubernetes' `pkg/cel/escaping.go`): a field whose name is no identifier
-/// of the language, or one of its words, is written in another way.
+/// Escapes field names for CEL expressions (Kubernetes' `pkg/cel/escaping.go`). A name needs escaping if it is not a
+/// CEL identifier or is a reserved word.
 package enum CELFieldName {
     private static let words: Set<String> = [
         "true", "false", "null", "in", "as", "break", "const", "continue", "else", "for", "function", "if", "import",
         "let", "loop", "package", "namespace", "return", "var", "void", "while",
     ]
 
-    /// The name to be written for a field; nil when there is none, so that the field cannot be reached.
+    /// Returns the escaped name; nil if the name cannot be escaped, so that expressions cannot access the field.
     package static func escaped(_ name: String) -> String? {
         if Self.words.contains(name) { return "__\(name)__" }
         var text = ""

@@ -1,6 +1,6 @@
 /// A compiled expression, which may be evaluated many times.
 ///
-/// The engine knows nothing of who asks: variables are bound by name to values.
+/// The engine knows nothing about its caller, which binds variables to values by name.
 package struct CELProgram: Sendable {
     /// Expressions longer than this are refused: cel-go's limit, in code points.
     package static let maximumLength = 100_000
@@ -8,9 +8,9 @@ package struct CELProgram: Sendable {
     package static let callCostLimit: UInt64 = 1_000_000
     /// The cost budget for all rules of one object: `RuntimeCELCostBudget`.
     package static let objectCostLimit: UInt64 = 10_000_000
-    /// The same for the match conditions of one webhook or policy: `RuntimeCELCostBudgetMatchConditions`.
+    /// The cost budget for the match conditions of one webhook or policy: `RuntimeCELCostBudgetMatchConditions`.
     package static let matchCostLimit: UInt64 = 2_500_000
-    /// More complaints about one expression than this are not shown.
+    /// The maximum number of issues reported for one expression.
     static let issuesMax = 100
 
     /// The expression's text.
@@ -21,7 +21,7 @@ package struct CELProgram: Sendable {
     let functions: [String: CELLibrary.Function]
     let regexes: [String: LinearRegex]
 
-    /// Parses the text and holds its names and types against what is declared.
+    /// Parses an expression and type-checks it against the environment's declarations.
     package init(_ text: String, environment: CELEnvironment) throws(CELCompileError) {
         let source = Array(text.unicodeScalars)
         guard source.count <= Self.maximumLength else {

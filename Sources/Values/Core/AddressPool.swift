@@ -35,19 +35,19 @@ package struct AddressPool: Hashable, Sendable, CustomStringConvertible {
         self.spans.map { $0.first == $0.last ? "\($0.first)" : "\($0.first)-\($0.last)" }.joined(separator: ",")
     }
 
-    /// Tests an address.
+    /// Returns true if the pool contains the address.
     package func contains(_ address: IPAddress) -> Bool {
         self.spans.contains {
             $0.first.isIPv4 == address.isIPv4 && ($0.first.number...$0.last.number).contains(address.number)
         }
     }
 
-    /// Tests for an address in common with a network.
+    /// Returns true if the pool and the network have an address in common.
     package func overlaps(_ network: CIDR) -> Bool {
         self.contains(network.masked.address) || self.spans.contains { network.contains($0.first) }
     }
 
-    /// The addresses of one family, made as they are asked for.
+    /// Returns the addresses of one family as a lazy sequence.
     package func addresses(isIPv4: Bool) -> some Sequence<IPAddress> {
         self.spans.filter { $0.first.isIPv4 == isIPv4 }.lazy.flatMap { span in
             (span.first.number...span.last.number).lazy.map { IPAddress(number: $0, family: span.first.family) }

@@ -22,7 +22,8 @@ package enum Base64 {
         return String(decoding: out, as: UTF8.self)
     }
 
-    /// Line ends are passed over, as Go does; nil at the first byte that does not belong.
+    /// Decodes Base64, skipping line breaks as Go does. For invalid text, `bytes` is nil and `invalidAt` is the offset
+    /// of the first invalid byte.
     package static func decode(_ text: String) -> (bytes: [UInt8]?, invalidAt: Int) {
         var out: [UInt8] = []
         var buffer: UInt32 = 0
@@ -54,7 +55,7 @@ package enum Base64 {
         String(Self.encode(bytes).prefix { $0 != "=" })
     }
 
-    /// Reads up to the padding, which may be missing; nil when that is no Base64.
+    /// Decodes Base64 up to the padding, which may be missing; nil if the text is invalid.
     package static func decodeUnpadded(_ text: String) -> [UInt8]? {
         Self.decode(Self.padded(String(text.prefix { $0 != "=" }))).bytes
     }
@@ -67,7 +68,7 @@ package enum Base64 {
         String(text.prefix { $0 != "=" }.map { $0 == "+" ? "-" : $0 == "/" ? "_" : $0 })
     }
 
-    /// Reads base64url, with or without padding; nil when the text is none.
+    /// Decodes base64url, with or without padding; nil if the text is invalid.
     package static func decodeURL(_ text: Substring) -> [UInt8]? {
         Self.decode(Self.padded(String(text.map { $0 == "-" ? "+" : $0 == "_" ? "/" : $0 }))).bytes
     }

@@ -5,7 +5,7 @@ package struct CIDR: Hashable, Sendable, CustomStringConvertible {
     /// The number of leading bits that all addresses of the range share.
     package let prefixLength: Int
 
-    /// The range around an address; nil for a length that its family does not have.
+    /// Creates the range that contains an address; nil if the prefix length is invalid for the address's family.
     package init?(address: IPAddress, prefixLength: Int) {
         guard (0...address.bytes.count * 8).contains(prefixLength) else { return nil }
         self.address = address
@@ -33,7 +33,7 @@ package struct CIDR: Hashable, Sendable, CustomStringConvertible {
         self = range
     }
 
-    /// Reads an entry of an allow list: a range, or an address for itself alone. IPv4-mapped addresses become IPv4.
+    /// Parses an entry of an allow list: a CIDR or a single address. IPv4-mapped addresses become IPv4.
     package init?(addressOrRange text: String) {
         let range = Self(text)
         guard let address = range?.address.unmapped ?? IPAddress(text) else { return nil }
@@ -49,7 +49,7 @@ package struct CIDR: Hashable, Sendable, CustomStringConvertible {
         return range
     }
 
-    /// Tests an address; none of the other family is contained.
+    /// Returns true if the range contains the address; always false for the other IP family.
     package func contains(_ address: IPAddress) -> Bool {
         let (own, other) = (self.address.bytes, address.bytes)
         let (whole, rest) = self.prefixLength.quotientAndRemainder(dividingBy: 8)
@@ -57,23 +57,23 @@ package struct CIDR: Hashable, Sendable, CustomStringConvertible {
         return rest == 0 || (own[whole] ^ other[whole]) >> UInt8(8 - rest) == 0
     }
 
-    /// Tests for a subset, which the range is of itself.
+    /// Returns true if `other` lies within this range or equals it.
     package func contains(_ other: CIDR) -> Bool {
         self.prefixLength <= other.prefixLength && self.contains(other.address)
     }
 
-    /// Tests for an address in common.
+    /// Returns true if the ranges have an address in common.
     package func overlaps(_ other: CIDR) -> Bool { self.contains(other) || other.contains(self) }
 
     /// The family of its addresses.
     package var family: IPFamily { self.address.family }
 
-    /// The number of bits that tell its addresses apart.
+    /// The number of address bits after the prefix.
     package var hostBits: Int { self.family.bits - self.prefixLength }
 
     // MARK: allocation
 
-    /// The address so many after the network's own; nil beyond the last.
+    /// Returns the address at offset `index` from the network address; nil if that is outside the range.
     package func address(at index: Int) -> IPAddress? {
         self.subnet(at: index, prefixLength: self.family.bits)?.address
     }
@@ -83,7 +83,7 @@ package struct CIDR: Hashable, Sendable, CustomStringConvertible {
         self.contains(address) ? Int(exactly: address.number & self.hostMask) : nil
     }
 
-    /// The subnet so many after the first of those with `prefixLength`; nil beyond the last.
+    /// Returns the subnet number `index` (from 0) of those with `prefixLength`; nil if there is no such subnet.
     package func subnet(at index: Int, prefixLength: Int) -> CIDR? {
         guard (self.prefixLength...self.family.bits).contains(prefixLength), index >= 0,
             index >> (prefixLength - self.prefixLength) == 0

@@ -13,7 +13,7 @@ package final class CoalescingClock: WallClock {
     private let base: any WallClock
     private let origin: Instant
     private let lastID = Atomic(0)
-    /// The moments for which a timer runs.
+    /// The waiting tasks, by the time at which their shared timer fires.
     private let timers = Mutex<[Instant: Sleepers]>([:])
 
     /// Coalesces the ticks of `base`.

@@ -1,6 +1,6 @@
 /// Durations as Go writes them: "1h30m0s", "1.5s", "100ms".
 package enum DurationText {
-    /// A refusal, in the words of Go's `time.ParseDuration`.
+    /// A parse error, in the wording of Go's `time.ParseDuration`.
     package struct ParseError: Error {
         package let message: String
     }
@@ -40,7 +40,7 @@ package enum DurationText {
         (nanoseconds < 0 ? "-" : "") + Self.decimal(nanoseconds.magnitude, 1_000_000_000) + "s"
     }
 
-    /// Nanoseconds; nil when the text is no duration, or one that leaves no room to add to it.
+    /// Parses a duration into nanoseconds; nil if the text is invalid, or the value is too large to add to safely.
     package static func decode(_ text: String) -> Int64? {
         guard let nanoseconds = try? Self.parse(text), nanoseconds.magnitude < Self.nanosecondsMax else { return nil }
         return nanoseconds

@@ -1,5 +1,5 @@
-/// The parts of generated names, in Kubernetes' alphabet: no vowels, and no digits that look like them, so that no
-/// word comes about.
+/// The suffixes of generated names. Kubernetes' alphabet has no vowels and no digits that look like vowels, so that the
+/// suffixes cannot spell words.
 package enum GeneratedName {
     private static let alphabet = Array("bcdfghjklmnpqrstvwxz2456789")
 

@@ -1,4 +1,4 @@
-/// Values as Go prints them, because Kubernetes' messages hold them so and people search for those texts.
+/// Formats values as Go prints them, because Kubernetes' messages contain them in that form and people search for them.
 package enum GoSyntax {
     /// A text in double quotes, with Go's escapes.
     package static func quoted(_ text: String) -> String {
@@ -19,7 +19,7 @@ package enum GoSyntax {
         return result + "\""
     }
 
-    /// Reads a truth value as Go's `strconv.ParseBool` does; nil where it is none.
+    /// Parses a Boolean as Go's `strconv.ParseBool` does; nil if the text is invalid.
     package static func bool(_ text: String) -> Bool? {
         switch text {
         case "1", "t", "T", "TRUE", "true", "True": true

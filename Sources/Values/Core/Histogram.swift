@@ -1,6 +1,6 @@
-/// Numbers counted by their size.
+/// A histogram: the number of observed values in each bucket.
 package struct Histogram: Sendable {
-    /// The upper bounds of the classes, rising; what is larger belongs to one more.
+    /// The upper bounds of the buckets, ascending. Larger values go into one extra bucket.
     package let bounds: [Double]
     package private(set) var counts: [Int]
     package private(set) var sum = 0.0

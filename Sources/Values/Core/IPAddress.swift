@@ -6,7 +6,7 @@ internal import Glibc
 package struct IPAddress: Hashable, Sendable {
     private static let mappedPrefix: [UInt8] = [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0xFF, 0xFF]
 
-    /// In network byte order: four of IPv4, sixteen of IPv6.
+    /// The address in network byte order: 4 bytes for IPv4, 16 for IPv6.
     package private(set) var bytes: [UInt8]
 
     /// Reads `192.0.2.1` or `2001:db8::1`; nil for anything else. An IPv4-mapped IPv6 address (`::ffff:127.0.0.1`)
@@ -16,9 +16,9 @@ package struct IPAddress: Hashable, Sendable {
         self = address.unmapped
     }
 
-    /// Reads an address of the family that it is written in.
+    /// Parses an address, keeping an IPv4-mapped address as IPv6.
     package init?(keepingMapped text: String) {
-        // C would read up to a zero byte and take the rest along unseen.
+        // `inet_pton` would stop at a NUL byte and ignore the rest of the text.
         guard !text.utf8.contains(0) else { return nil }
         let (family, count) = text.utf8.contains(UInt8(ascii: ":")) ? (AF_INET6, 16) : (AF_INET, 4)
         self.bytes = [UInt8](repeating: 0, count: count)
@@ -44,13 +44,13 @@ package struct IPAddress: Hashable, Sendable {
     /// The address as a number, by which those of one family are ordered.
     package var number: UInt128 { self.bytes.reduce(0) { $0 << 8 | UInt128($1) } }
 
-    /// The address's family; an IPv4-mapped one that was kept is of IPv6.
+    /// The address's family. An IPv4-mapped address that was not converted counts as IPv6.
     package var family: IPFamily { self.isIPv4 ? .ipv4 : .ipv6 }
 
-    /// An address of four bytes.
+    /// True for an IPv4 address.
     package var isIPv4: Bool { self.bytes.count == 4 }
 
-    /// An IPv4-mapped IPv6 address (RFC 4291 §2.5.5.2).
+    /// True for an IPv4-mapped IPv6 address (RFC 4291 §2.5.5.2).
     package var isMapped: Bool { self.bytes.starts(with: Self.mappedPrefix) }
 
     var unmapped: IPAddress {
@@ -66,7 +66,7 @@ package struct IPAddress: Hashable, Sendable {
         return address
     }
 
-    /// An address of one interface that other machines may reach: not unspecified, loopback, link-local, multicast or
+    /// True for a unicast address that other machines may reach: not unspecified, loopback, link-local, multicast or
     /// broadcast.
     package var isGlobalUnicast: Bool {
         let bytes = self.unmapped.bytes
@@ -74,12 +74,12 @@ package struct IPAddress: Hashable, Sendable {
         return self.specialRange == nil && !isMulticast && bytes != [255, 255, 255, 255]
     }
 
-    /// A range of addresses that mean something else on every machine.
+    /// A range of addresses whose meaning is local to a machine or its link.
     package enum SpecialRange: Sendable {
         case unspecified, loopback, linkLocal, linkLocalMulticast
     }
 
-    /// The special range that the address is of; nil for an ordinary one.
+    /// The special range that contains the address; nil for an ordinary address.
     package var specialRange: SpecialRange? {
         let bytes = self.unmapped.bytes
         let (first, second) = (bytes[0], bytes[1])

@@ -1,11 +1,11 @@
 /// A moment of wall time, in nanoseconds since the Unix epoch.
 ///
-/// A value that is passed around: who needs the time is given one, or a `WallClock`.
+/// Code that needs the current time is passed an `Instant` or a `WallClock`.
 package struct Instant: Comparable, Hashable, Sendable {
     /// Nanoseconds since 1970-01-01T00:00:00Z.
     package var nanosecondsSinceEpoch: Int64
 
-    /// Makes the moment that is so many nanoseconds after the Unix epoch.
+    /// Creates an instant from nanoseconds since the Unix epoch.
     package init(nanosecondsSinceEpoch: Int64) {
         self.nanosecondsSinceEpoch = nanosecondsSinceEpoch
     }
@@ -26,7 +26,7 @@ package struct Instant: Comparable, Hashable, Sendable {
         left.nanosecondsSinceEpoch < right.nanosecondsSinceEpoch
     }
 
-    /// The moment `duration` later; the end of time where that lies beyond it.
+    /// Returns the moment `duration` later, clamped to the range of `Instant`.
     package static func + (instant: Instant, duration: Duration) -> Instant {
         let sum = Int128(instant.nanosecondsSinceEpoch) + duration.attoseconds / 1_000_000_000
         return Instant(nanosecondsSinceEpoch: Int64(clamping: sum))

@@ -1,4 +1,4 @@
-/// Metrics in Prometheus' text form: each family with its meaning and its kind before its values.
+/// Writes metrics in the Prometheus text format: for each family, its HELP and TYPE lines and then its samples.
 package struct MetricsWriter {
     /// The Prometheus metric type.
     package enum Kind: String, Sendable {
@@ -11,12 +11,12 @@ package struct MetricsWriter {
 
     package init() {}
 
-    /// One number.
+    /// Adds a metric with one unlabeled value.
     package mutating func add(_ name: String, _ kind: Kind, _ help: String, _ value: some Numeric) {
         self.add(name, kind, help, [("", value)])
     }
 
-    /// Numbers that differ in their labels. A family that has none is left out.
+    /// Adds a metric family with one value per label set. An empty family is left out.
     package mutating func add<N: Numeric>(_ name: String, _ kind: Kind, _ help: String, _ values: [(labels: String, N)])
     {
         guard !values.isEmpty else { return }
@@ -26,7 +26,7 @@ package struct MetricsWriter {
         }
     }
 
-    /// Histograms that differ in their labels.
+    /// Adds a histogram family with one histogram per label set.
     package mutating func add(_ name: String, _ help: String, _ values: [(labels: String, Histogram)]) {
         guard !values.isEmpty else { return }
         self.begin(name, .histogram, help)
@@ -43,13 +43,13 @@ package struct MetricsWriter {
         }
     }
 
-    /// A label's text: backslashes, quotes and line ends are escaped.
+    /// Formats a label as `name="value"`, escaping backslashes, quotes and newlines.
     package static func label(_ name: String, _ value: String) -> String {
         let escaped = value.replacing("\\", with: "\\\\").replacing("\"", with: "\\\"").replacing("\n", with: "\\n")
         return "\(name)=\"\(escaped)\""
     }
 
-    /// The texts of several labels.
+    /// Formats several labels, separated by commas.
     package static func labels(_ values: KeyValuePairs<String, String>) -> String {
         values.map(Self.label).joined(separator: ",")
     }

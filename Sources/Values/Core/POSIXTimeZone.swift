@@ -21,7 +21,7 @@ struct POSIXTimeZone: Sendable {
         guard let daylight = self.daylight else { return self.standardOffset }
         let time = time % Self.cycleSeconds
         let year = CivilTime(secondsSinceEpoch: time).year
-        // A change may fall into another year than its own.
+        // A year's transition may fall into the previous or the next year.
         func latest(_ change: Change, offsetBefore: Int) -> Int {
             (year - 1...year + 1).map { change.localTime(in: $0) - offsetBefore }.last { $0 <= time } ?? .min
         }
@@ -29,7 +29,7 @@ struct POSIXTimeZone: Sendable {
         return start >= latest(daylight.end, offsetBefore: daylight.offset) ? daylight.offset : self.standardOffset
     }
 
-    /// Takes a name, `CET` or `<+03>`, and the offset behind it, which POSIX counts westwards.
+    /// Consumes a zone name, `CET` or `<+03>`, and the offset after it, which POSIX counts as positive in the west.
     private static func takeOffset(from text: inout Substring) -> Int? {
         text = text.first == "<" ? text.drop { $0 != ">" }.dropFirst() : text.drop(while: \.isLetter)
         let offset = text.prefix { !$0.isLetter && $0 != "<" }

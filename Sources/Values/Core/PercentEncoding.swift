@@ -1,7 +1,7 @@
-/// Text in URLs (RFC 3986 §2.1).
+/// Percent-encoding for text in URLs (RFC 3986 §2.1).
 package enum PercentEncoding {
-    /// The text with all but unreserved characters as %XX of its UTF-8: safe in a segment of a path and in a query.
-    /// - Parameter others: ASCII characters that stand for themselves as well.
+    /// Encodes all but the unreserved characters as %XX, so that the text is safe in a path segment or a query.
+    /// - Parameter others: further ASCII characters to leave unencoded.
     package static func encode(_ text: String, keeping others: String = "") -> String {
         var result = ""
         for byte in text.utf8 {

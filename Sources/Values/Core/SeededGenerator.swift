@@ -1,4 +1,4 @@
-/// A random number generator that repeats itself from its seed (SplitMix64), for jitter, names and simulations.
+/// A deterministic, seeded random number generator (SplitMix64), for jitter, names and simulations.
 package struct SeededGenerator: RandomNumberGenerator, Sendable {
     private var state: UInt64
 

@@ -1,5 +1,5 @@
-/// Time that only goes forward, at its own pace, whatever becomes of the machine's clock: for durations, back-offs and
-/// deadlines. It begins at the wall clock's time, so that its moments look alike; they are not to be shown to anybody.
+/// A monotonic clock for durations, back-offs and deadlines, which changes to the system clock do not affect. It starts
+/// at the wall clock's time, so its instants look like wall time, but they must not be shown to users.
 package struct SteadyClock: Sendable {
     private let origin = SystemWallClock().now()
     private let start = ContinuousClock.now

@@ -1,4 +1,4 @@
-/// A part of a component ended though nobody had told it to.
+/// The error for a component's long-running task that returned without being cancelled.
 package struct PartEnded: Error, Hashable, Sendable, CustomStringConvertible {
     /// The name of the task that ended, as logged: `node lease`.
     package let name: String
@@ -11,8 +11,8 @@ package struct PartEnded: Error, Hashable, Sendable, CustomStringConvertible {
 }
 
 extension ThrowingTaskGroup where ChildTaskResult == Void, Failure == any Error {
-    /// Adds a part of a component that is to run until it is cancelled. One that returns is as dead as one that throws,
-    /// so that throws as well: `next()` ends only by an error while all children are such parts.
+    /// Adds a component's task that must run until it is cancelled. If it returns, that is a failure too, and it throws
+    /// `PartEnded`. So while all children are such tasks, `next()` only ever ends with an error.
     package mutating func addPart(_ name: String, _ body: @escaping @Sendable () async throws -> Void) {
         self.addTask {
             try await body()

@@ -10,7 +10,7 @@ package enum TimeText {
     /// The years 1 to 9999: others have no RFC 3339 text.
     package static let range: ClosedRange<Int64> = -62_135_596_800...253_402_300_799
 
-    /// RFC 3339 in UTC; a moment beyond the years that have a text is held at their end.
+    /// Formats a time as RFC 3339 in UTC, clamped to the years 1 to 9999.
     package static func encode(seconds: Int64, nanoseconds: Int32 = 0, fraction: Fraction = .omitted) -> String {
         var bytes: [UInt8] = []
         bytes.reserveCapacity(30)
@@ -77,7 +77,7 @@ package enum TimeText {
         CivilTime(secondsSinceEpoch: min(max(seconds, Self.range.lowerBound), Self.range.upperBound))
     }
 
-    /// Seconds and nanoseconds since the epoch; nil when the text is no RFC 3339 time.
+    /// Parses an RFC 3339 time into seconds and nanoseconds since the epoch; nil if the text is invalid.
     package static func decode(_ text: String) -> (seconds: Int64, nanoseconds: Int32)? {
         let bytes = [UInt8](text.utf8)
         guard bytes.count >= 20, bytes[4] == UInt8(ascii: "-"), bytes[7] == UInt8(ascii: "-"),

@@ -9,7 +9,7 @@ extension TimeZoneRules {
     /// Bounded by the database, since a file has only one valid spelling and unknown names are not kept.
     private static let loaded = Mutex<TextMap<TimeZoneRules>>(["UTC": .utc])
 
-    /// The zone of an IANA name such as `Europe/Berlin`; nil if there is none. The name may come from anybody.
+    /// Returns the zone with an IANA name such as `Europe/Berlin`; nil if there is none. The name may be untrusted.
     package static func named(_ name: String) -> TimeZoneRules? {
         if let zone = Self.loaded.withLock({ $0[name] }) { return zone }
         guard Self.isName(name), let file = fopen("\(Self.directory)/\(name)", "re") else { return nil }

@@ -13,7 +13,7 @@ package struct TimeZoneRules: Sendable {
 
     private init() {}
 
-    /// Nil if the bytes are no such file.
+    /// Parses a TZif file; nil if it is invalid.
     package init?(tzif bytes: [UInt8]) {
         guard let legacy = Block(bytes[...], timeBytes: 4), let block = Block(legacy.rest, timeBytes: 8),
             let initialOffset = block.offsets.first

@@ -6,7 +6,7 @@ package protocol WallClock: Sendable {
     /// The present moment.
     func now() -> Instant
 
-    /// Time that only goes forward, whatever becomes of the clock, as `SteadyClock` has it.
+    /// Returns monotonic time, which changes to the wall clock do not affect; see `SteadyClock`.
     func steady() -> Instant
 
     /// Suspends the task for `duration` of steady time; throws `CancellationError` if the task is cancelled.
@@ -18,7 +18,7 @@ package protocol WallClock: Sendable {
 }
 
 extension WallClock {
-    /// Of a clock that nobody sets.
+    /// Returns `now()`, which is correct for a clock that is never adjusted.
     package func steady() -> Instant { self.now() }
 
     /// Sleeps in real time.

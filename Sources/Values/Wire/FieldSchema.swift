@@ -4,7 +4,7 @@ internal import CProtobufC
 /// The declaration of one field.
 // SAFETY: points into immutable tables that live as long as the program.
 package struct FieldSchema: @unchecked Sendable {
-    /// The type of a field's values; of a map: of the values beside the string keys.
+    /// The type of a field's values. For a map, whose keys are always strings, it is the type of the values.
     package enum Kind: Sendable, Hashable {
         case bool, int32, int64, uint32, uint64, double, float, string, bytes, enumeration
         case message(MessageSchema)
@@ -48,9 +48,10 @@ package struct FieldSchema: @unchecked Sendable {
     package var message: MessageSchema? { self.table.pointee.message.map(MessageSchema.init(table:)) }
 
     package var isOmittedWhenEmpty: Bool { self.has(MARTLET_OMIT_EMPTY) }
-    /// Presence is kept apart from the zero value (a pointer in Kubernetes' Go types, `optional`, a oneof member).
+    /// True if presence is distinct from the zero value (a pointer in Kubernetes' Go types, `optional`, a oneof
+    /// member).
     package var isPointer: Bool { self.has(MARTLET_POINTER) }
-    /// The message's fields stand in the JSON object of the message around it.
+    /// True if the message's fields are inlined into the JSON object of the enclosing message.
     package var isInline: Bool { self.has(MARTLET_INLINE) }
     package var isRequired: Bool { self.has(MARTLET_REQUIRED) }
     /// The 1-based number of the oneof that the field belongs to; 0: none.
@@ -72,8 +73,8 @@ package struct FieldSchema: @unchecked Sendable {
     /// The field's description: its comment in Protos/. Only fields of messages with an OpenAPI name have one.
     package var documentation: String? { optionalString(self.table.pointee.description) }
 
-    /// A value that equals the type's zero is the same as none, so it is not kept: messages that mean the same are
-    /// then equal, however they were written.
+    /// True if the zero value means unset and is not stored, so that equivalent messages are equal however they were
+    /// encoded.
     package var isDroppedWhenZero: Bool { !self.isPointer }
 
     private func has(_ flag: Int) -> Bool {

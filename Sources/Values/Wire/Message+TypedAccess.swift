@@ -17,7 +17,7 @@ extension Message {
         }
     }
 
-    /// A field whose presence counts.
+    /// A field whose presence is distinct from its zero value.
     package subscript<T: FieldValue>(optional number: Int) -> T? {
         @inline(never) get {
             guard let value = self[number] else { return nil }
@@ -56,7 +56,8 @@ extension Message {
         @inline(never) set { self[number] = newValue.isEmpty ? nil : .map(TextMap(newValue) { $0.fieldValue }) }
     }
 
-    /// Protocols without JSON rules (CRI, etcd, containerd) tell an empty message from none.
+    /// Returns true for a message field of a protocol without JSON rules (CRI, etcd, containerd), where an empty
+    /// message differs from an absent one.
     private func keepsEmptyMessage(_ number: Int) -> Bool {
         guard let field = self.schema.field(number: number), case .message = field.kind else { return false }
         return field.json == nil && !field.isInline

@@ -72,7 +72,7 @@ package struct Message: Sendable {
         self.entries.insert(entry, at: place)
     }
 
-    /// Adds a field that is known to come after all that are set: what decoders do.
+    /// Appends a field whose number is higher than that of every set field. Decoders use this.
     mutating func append(_ number: Int, _ value: Value) {
         self.entries.append(Entry(number: Int32(number), value: value))
     }

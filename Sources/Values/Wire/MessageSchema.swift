@@ -10,7 +10,8 @@ internal import Glibc
 package struct MessageSchema: @unchecked Sendable {
     let table: UnsafePointer<martlet_message>
 
-    /// - Parameter tableIndex: the place in the table, known to generated code, which is spared a copy of this.
+    /// - Parameter tableIndex: the index in the schema table, which generated code knows. This is not inlined, so that
+    ///   generated code holds no copies of it.
     @inline(never) package init(tableIndex: Int) {
         precondition(tableIndex < Int(martlet_message_count()), "generated views and schema table must be of one make")
         self.table = martlet_message_at(UInt32(tableIndex))
@@ -29,16 +30,16 @@ package struct MessageSchema: @unchecked Sendable {
     package var name: String { String(cString: self.table.pointee.name) }
     /// The name without its package: "Pod". Of kinds, this is the kind.
     package var shortName: String { String(cString: self.table.pointee.short_name) }
-    /// The API group of a kind ("" is core); nil where the message is no kind.
+    /// The API group of a kind ("" is core); nil if the message is not a kind.
     package var group: String? { self.isKind ? optionalString(self.table.pointee.group) ?? "" : nil }
     package var version: String? { optionalString(self.table.pointee.version) }
     /// The message is a kind: its JSON begins with `kind` and `apiVersion`.
     package var isKind: Bool { self.table.pointee.type_meta != 0 }
-    /// "object", "list" or nil: what the kind's `metadata` is.
+    /// The type of the kind's `metadata`: "object", "list" or nil.
     package var metadata: String? { optionalString(self.table.pointee.metadata) }
     /// The message's custom JSON form, if that is not an object of its fields (facts: `json_form`).
     package var jsonForm: String? { optionalString(self.table.pointee.json_form) }
-    /// The message is a moment: its seconds are there at the epoch, too, and missing where there is no moment.
+    /// True for a timestamp message, whose seconds field is present even at the epoch and absent only if it is unset.
     var isTime: Bool { self.table.pointee.json_form.map { strncmp($0, "string:rfc3339", 14) == 0 } ?? false }
     package var mapType: String? { optionalString(self.table.pointee.map_type) }
     /// The definition's name in OpenAPI: "io.k8s.api.core.v1.Pod".
@@ -105,7 +106,7 @@ func optionalString(_ raw: UnsafePointer<CChar>?) -> String? {
 }
 
 extension MessageSchema {
-    /// The table and libprotobuf-c's descriptor list the same fields in the same order, which readers rely on.
+    /// True if the table and libprotobuf-c's descriptor list the same fields in the same order, which readers rely on.
     package var agreesWithDescriptor: Bool {
         let descriptor = self.table.pointee.descriptor.pointee
         guard Int(descriptor.n_fields) == self.fields.count else { return false }

@@ -5,7 +5,7 @@ internal import CProtobufC
 struct MessageWriter {
     let arena: Arena
 
-    /// Nil when there is no memory.
+    /// Builds the C message; nil if memory runs out.
     func write(_ message: Message) -> UnsafeMutableRawPointer? {
         guard let descriptor = message.schema.table.pointee.descriptor,
             let raw = self.arena.allocate(descriptor.pointee.sizeof_message)
@@ -107,7 +107,8 @@ struct MessageWriter {
         }
     }
 
-    /// A C string; what follows a NUL is lost, so writers of foreign text must have refused it before.
+    /// Copies a text into a C string. Anything after a NUL is lost, so untrusted text with one must be rejected
+    /// earlier.
     private func copy(_ text: String) -> UnsafeMutableRawPointer? {
         var text = text
         return text.withUTF8 { utf8 in

@@ -1,7 +1,7 @@
-/// Walks protobuf bytes before libprotobuf-c sees them.
+/// Validates protobuf bytes before libprotobuf-c sees them, in one pass and without allocating.
 ///
-/// libprotobuf-c 1.4 recurses without a bound, cuts strings at a NUL and takes any bytes for UTF-8; what it would
-/// misread is refused here. One pass, no allocation.
+/// libprotobuf-c 1.4 recurses without a limit, truncates strings at a NUL and does not check UTF-8, so input that it
+/// would misread is rejected here.
 struct ProtobufValidator {
     let bytes: UnsafeBufferPointer<UInt8>
 

@@ -35,7 +35,7 @@ extension TypedMessage {
     package var fieldValue: Value { .message(self.underlying) }
 }
 
-/// An enum of a protocol: any number is kept, known ones have names.
+/// A protobuf enum. It keeps any number, and the known ones have names.
 package protocol ProtobufEnum: FieldValue, RawRepresentable where RawValue == Int32 {
     init(rawValue: Int32)
 }

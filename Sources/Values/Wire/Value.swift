@@ -12,7 +12,7 @@ package enum Value: Hashable, Sendable {
     /// Map keys are strings throughout the protocols that we speak.
     case map(TextMap<Value>)
 
-    /// The value that means the same as no value where presence does not count.
+    /// True for the zero value, which means unset in a field that does not track presence.
     package var isZero: Bool {
         switch self {
         case .bool(let value): !value
@@ -32,7 +32,7 @@ package enum Value: Hashable, Sendable {
 package protocol FieldValue: Hashable, Sendable {
     /// The zero value, which an absent field reads as.
     static var zero: Self { get }
-    /// Nil where the value is of another type.
+    /// Converts a value; nil if it has another type.
     init?(_ value: Value)
     var fieldValue: Value { get }
 }

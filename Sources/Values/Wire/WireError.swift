@@ -1,11 +1,11 @@
-/// Bytes that are not the message they should be.
+/// An error for bytes that are not a valid encoding of the expected message.
 package struct WireError: Error, Hashable, Sendable {
     package enum Code: String, Sendable, CaseIterable {
         /// A field or its length runs past the end of the bytes, or a number has too many bytes.
         case truncated
         /// A tag or wire type that no encoder writes, or that the schema contradicts.
         case malformed
-        /// Messages inside messages beyond `MessageLimits.depthMax`.
+        /// Messages are nested deeper than `MessageLimits.depthMax`.
         case tooDeep
         /// A string that is not UTF-8, or that holds a NUL, which C strings cannot.
         case invalidString
@@ -25,7 +25,7 @@ package struct WireError: Error, Hashable, Sendable {
 
 /// The limits for decoding untrusted input.
 package enum MessageLimits {
-    /// libprotobuf-c recurses without a bound of its own; the deepest honest messages (CRD schemas, etcd
-    /// transactions) stay far below this.
+    /// The maximum nesting depth of messages, as libprotobuf-c has no limit of its own. The deepest legitimate messages
+    /// (CRD schemas, etcd transactions) stay far below it.
     package static let depthMax = 100
 }

@@ -93,7 +93,7 @@ struct ApplyCommand: SessionCommand {
             if last == nil { self.warn(manifest, session) }
             let merged = ThreeWayMerge.merge(
                 live: live,
-                // What somebody else put there counts for nothing.
+                // An annotation that cannot be parsed is ignored.
                 last: last.flatMap { try? JSONParser.parse($0) },
                 modified: modified,
                 schema: ResourceRegistry.builtIn.resource(of: manifest.resource.groupVersionKind)?.schema
@@ -120,7 +120,7 @@ struct ApplyCommand: SessionCommand {
         )
     }
 
-    /// The manifest with itself in its annotation.
+    /// Returns the manifest with a copy of itself in the last-applied annotation.
     static func annotated(_ manifest: Manifest, namespace: String?) -> JSONValue {
         var root = manifest.json.object ?? JSONObject()
         var metadata = root["metadata"]?.object ?? JSONObject()

@@ -64,13 +64,13 @@ struct CopyCommand: SessionCommand {
         } catch {
             failure = error
         }
-        // Whoever writes into the pipe is not to wait for a reader that is gone.
+        // The pipe's writer must not wait for a reader that is gone.
         sender.stop()
         try await BlockingThread.run { try PipeEnd.drain(source) }
         do {
             try await sent
         } catch {
-            // Where the command has ended without all of it, what it said counts.
+            // If the remote command ended before reading everything, its own error takes precedence.
             if failure == nil, !(error is CancellationError) { throw error }
         }
         if let failure { throw failure }
@@ -106,7 +106,7 @@ struct CopyCommand: SessionCommand {
             source: source,
             terminal: session.terminal
         )
-        // It closes its end, so that whoever writes into the pipe does not wait for a reader that is gone.
+        // The receiver closes its end, so that the pipe's writer does not wait for a reader that is gone.
         async let received: Void = BlockingThread.run { try reading.spend(receiver.receive) }
         var failure: (any Error)?
         do {
@@ -123,7 +123,7 @@ struct CopyCommand: SessionCommand {
         if let failure { throw failure }
     }
 
-    /// Runs tar in the pod, again from where it was when the connection breaks.
+    /// Runs tar in the pod, and resumes at the same offset if the connection breaks.
     private func execute(_ source: FileSpec, to sink: PipeEnd, _ session: Session) async throws {
         let progress = CopyProgress()
         let terminal = session.terminal
@@ -137,7 +137,7 @@ struct CopyCommand: SessionCommand {
                 try sink.write(bytes)
                 progress.add(bytes.readableBytes)
             }
-            // kubectl shows what tar has to say where other output goes.
+            // kubectl prints tar's error output on standard output.
             remote.error = { terminal.write(Array($0.readableBytesView)) }
             var session = session
             session.terminal = MergedTerminal(terminal: terminal)
@@ -195,7 +195,7 @@ private struct SilentTerminal: OutputStreams {
     func writeError(_ bytes: [UInt8]) {}
 }
 
-/// Shows errors where other output goes.
+/// Writes errors to standard output.
 private struct MergedTerminal: OutputStreams {
     var terminal: any OutputStreams
 

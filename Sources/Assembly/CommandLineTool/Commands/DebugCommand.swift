@@ -37,7 +37,8 @@ struct DebugCommand: SessionCommand {
         try await DebugAttachment(options: self.options).run(pod, container: container, session)
     }
 
-    /// Answers the pod and its container to debug with; nil where there is none such.
+    /// Sets up the debugging, and returns the pod and the name of its debug container; nil if there is no such
+    /// container.
     private func make(
         _ pods: DebugPods,
         target: PodTarget,
@@ -91,7 +92,7 @@ struct DebugCommand: SessionCommand {
         }
     }
 
-    /// Says so where capabilities are given that the pod's user cannot use.
+    /// Warns if the debug container is given capabilities that the pod's non-root user cannot use.
     private func warn(_ pod: CoreV1.Pod, container: CoreV1.Container?, in session: Session) {
         guard let user = pod.spec.securityContext?.runAsUser, user != 0, let context = container?.securityContext,
             context.runAsUser != 0, context.privileged == true || context.capabilities?.add.isEmpty == false

@@ -70,7 +70,7 @@ struct DeleteCommand: SessionCommand {
         }
         failures += broken
         if self.wait {
-            // All of them are on their way: the slowest one decides.
+            // All deletions are under way, so the waits run concurrently.
             try await withThrowingTaskGroup(of: Void.self) { group in
                 for (target, uid) in leaving {
                     let key = ObjectKey(namespace: target.namespace ?? "", name: target.name)
@@ -150,7 +150,7 @@ struct DeleteCommand: SessionCommand {
             if self.force {
                 options.gracePeriodSeconds = 0
             } else if self.now || self.gracePeriod >= 0 {
-                // Only --force takes the kubelet no time at all.
+                // Only --force allows a grace period of zero.
                 options.gracePeriodSeconds = max(self.gracePeriod, 1)
             }
             return options

@@ -69,7 +69,7 @@ struct DescribeCommand: SessionCommand {
         }
     }
 
-    /// The object, or all those whose names begin with the name where there is none such.
+    /// Returns the named object or, if it does not exist, all objects whose names begin with the name.
     private func objects(
         _ resource: ServedResource,
         request: APIRequest,

@@ -105,7 +105,7 @@ struct DrainCommand: SessionCommand {
 
     private static func evict(_ pod: CoreV1.Pod, seconds: Int64, in session: Session) async throws {
         let (namespace, name, uid) = (pod.metadata.namespace, pod.metadata.name, pod.metadata.uid)
-        // A StatefulSet's successor has the same name, on another node.
+        // The UID precondition protects a StatefulSet's replacement pod, which has the same name on another node.
         var options: JSONObject = ["preconditions": ["uid": .string(uid)]]
         if seconds >= 0 { options["gracePeriodSeconds"] = .integer(seconds) }
         let eviction: JSONValue = [

@@ -98,7 +98,7 @@ struct EditCommand: SessionCommand {
     private static func launchEditor(_ path: String) throws {
         let environment = ProcessInfo.processInfo.environment
         let editor = ["KUBE_EDITOR", "EDITOR"].compactMap { environment[$0] }.first { !$0.isEmpty } ?? "vi"
-        // In the editor's place a shell may stand with arguments; the path is our own and needs no quotes.
+        // The editor may be a shell command with arguments; the path is our own and needs no quotes.
         guard system("\(editor) \(path)") == 0 else {
             throw CommandError("there was a problem with the editor \"\(editor)\"")
         }

@@ -13,7 +13,7 @@ struct ExecCommand: SessionCommand {
     @OptionGroup var files: ManifestOptions
     @OptionGroup var wait: PodWaitOptions
     @Argument(help: "POD or TYPE/NAME") var target: String?
-    // A command without the two dashes, as it was once written.
+    // This is the deprecated form of a command without the two dashes.
     @Argument(help: .private) var undashed: String?
     @Argument(parsing: .postTerminator, help: "The command and its arguments.") var command: [String] = []
     @OptionGroup var streams: PodStreamOptions

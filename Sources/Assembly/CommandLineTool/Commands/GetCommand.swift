@@ -111,7 +111,7 @@ struct GetCommand: SessionCommand {
         return request
     }
 
-    /// Refusals of lists say what was asked for.
+    /// Adds the resource and selectors to the message of a list request's BadRequest error.
     private func worded(_ error: any Error, resource: ServedResource, request: APIRequest) -> any Error {
         guard var refusal = error as? StatusError, request.verb == .list, refusal.reason == .badRequest else {
             return error
@@ -152,7 +152,7 @@ struct GetCommand: SessionCommand {
             }
             for (index, (resource, table)) in tables.enumerated() {
                 if index > 0 { session.terminal.write("\n") }
-                // Each has columns of its own widths.
+                // Each table has its own column widths.
                 var own = printer
                 session.terminal.write(own.text(table, of: resource))
                 own.showsHeaders = false

@@ -13,7 +13,7 @@ struct MetadataChange: ParsableArguments {
     /// The new value of each key; nil to remove it.
     typealias Changes = [String: String?]
 
-    /// - Parameter word: says of the object what happened to it.
+    /// - Parameter word: describes what happened to the object, for the output.
     func run(
         _ session: Session,
         field: String,

@@ -46,7 +46,7 @@ struct ScaleCommand: SessionCommand {
             guard current == expected else {
                 throw CommandError("Expected replicas to be \(expected), was \(current)")
             }
-            // What was compared is what is changed.
+            // The resource version makes sure that the scale which was checked is the one that is changed.
             patch["metadata"] = ["resourceVersion": scale["metadata"]?["resourceVersion"] ?? .null]
         }
         _ = try await session.send(.object(patch), request(.patch(.merge)))

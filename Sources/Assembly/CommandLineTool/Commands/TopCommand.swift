@@ -42,12 +42,12 @@ struct TopOptions: ParsableArguments {
 }
 
 extension Session {
-    /// Asks for what is used, and says so where nobody knows.
+    /// Runs a metrics request, and reports a missing metrics API as kubectl does.
     func metrics<T>(_ ask: () async throws -> T) async throws -> T {
         do {
             return try await ask()
         } catch let error as StatusError where error.isNotFound && error.status.details?.kind.isEmpty ?? true {
-            // It is the group that there is not.
+            // The API group itself is missing, not an object.
             throw CommandError("Metrics API not available")
         }
     }

@@ -74,7 +74,7 @@ struct TopPodCommand: SessionCommand {
         return UsageOrder.sorted(rows, by: self.options.order, \.amounts)
     }
 
-    /// Says why there is nothing: no pods, or none that is known yet.
+    /// Explains an empty result: either there are no pods, or they have no metrics yet.
     private func sayNothingFound(_ session: Session) async throws {
         let pods = try await session.client.list(CoreV1.Pod.self, namespace: session.namespace, self.selection).items
         guard !pods.isEmpty else {

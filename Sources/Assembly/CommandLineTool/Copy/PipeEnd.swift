@@ -2,7 +2,7 @@ internal import Linux
 internal import NIOCore
 internal import Synchronization
 
-/// One end of a pipe, closed when it is said.
+/// One end of a pipe, which is closed explicitly.
 final class PipeEnd: Sendable {
     private let descriptor: Mutex<Descriptor?>
 
@@ -36,7 +36,7 @@ final class PipeEnd: Sendable {
         try descriptor.writeAll(Array(bytes.readableBytesView))
     }
 
-    /// Reads what nobody wants, until there is no writer any more.
+    /// Reads and discards input until the writer closes the pipe.
     static func drain(_ reading: Descriptor) throws {
         let buffer = UnsafeMutableRawBufferPointer.allocate(byteCount: 64 << 10, alignment: 16)
         defer { buffer.deallocate() }

@@ -1,4 +1,4 @@
-/// Paths as text, taken apart and put together without a look at any file.
+/// Lexical operations on slash-separated paths, which never touch the file system.
 enum SlashPath {
     /// The shortest path that means the same: no double slashes, no `.`, no `..` but at the beginning.
     static func clean(_ path: String) -> String {
@@ -35,7 +35,7 @@ enum SlashPath {
         return path.split(separator: "/").last.map(String.init) ?? "/"
     }
 
-    /// A path without what leads out of where it is taken from.
+    /// Returns a path without the leading `../` and `/` that would lead out of the base directory.
     static func withoutShortcuts(_ path: String) -> String {
         var path = path[...]
         while path.hasPrefix("../") { path = path.dropFirst(3) }

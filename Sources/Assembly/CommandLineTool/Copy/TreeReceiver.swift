@@ -19,7 +19,7 @@ struct TreeReceiver: Sendable {
         let root = SlashPath.clean(self.destination)
         var isHintGiven = false
         while let entry = try reader.next() {
-            // Other names are not of what was asked for.
+            // Any other entry is outside the requested path.
             guard entry.path.hasPrefix(self.prefix) else { throw CommandError("tar contents corrupted") }
             let below = String(entry.path.dropFirst(self.prefix.count))
             let path = SlashPath.join(self.destination, below)

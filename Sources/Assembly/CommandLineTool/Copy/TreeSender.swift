@@ -16,7 +16,7 @@ final class TreeSender: Sendable {
         self.name = name
     }
 
-    /// Nobody takes what is still to come.
+    /// Stops sending, because the reader is gone.
     func stop() { self.isUnwanted.withLock { $0 = true } }
 
     func send(to sink: Descriptor) throws {
@@ -68,7 +68,7 @@ final class TreeSender: Sendable {
         }
     }
 
-    /// As many bytes as the header has promised, even if the file grows meanwhile.
+    /// Writes exactly as many bytes as the header has promised, even if the file grows meanwhile.
     private func content(
         of path: String,
         size: Int64,

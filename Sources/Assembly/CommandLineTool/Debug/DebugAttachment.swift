@@ -19,7 +19,7 @@ struct DebugAttachment {
             do {
                 return try await attachment.run(container: name, session)
             } catch let error as CommandError where error.prefix.isEmpty {
-                // How the container ended.
+                // This error reports how the container ended.
                 throw error
             } catch {
                 let text = CommandError.describe(error).replacing("error: ", with: "", maxReplacements: 1)

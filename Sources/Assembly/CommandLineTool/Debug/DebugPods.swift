@@ -4,7 +4,7 @@ internal import Documents
 internal import KubernetesAPI
 internal import Wire
 
-/// Makes what a pod or a node is debugged with.
+/// Builds the containers and pods with which a pod or a node is debugged.
 struct DebugPods {
     private static let readFile = "File"
 
@@ -20,7 +20,7 @@ struct DebugPods {
         return GeneratedName.suffix(using: &generator)
     }
 
-    /// The name of the new container, which is said where it is not given.
+    /// Returns the new container's name. If none was given, it generates one and prints it.
     private func name(besides pod: CoreV1.Pod) -> String {
         guard self.options.container.isEmpty else { return self.options.container }
         let taken = Set(pod.spec.allContainers.map(\.name))
@@ -89,7 +89,7 @@ struct DebugPods {
         return pod
     }
 
-    /// A copy of a pod, and its container to debug with; nil where images were changed and nothing else.
+    /// Returns a copy of a pod and the name of its debug container, which is nil if only images were changed.
     func copy(of original: CoreV1.Pod) throws -> (pod: CoreV1.Pod, container: String?) {
         var pod = CoreV1.Pod {
             $0.metadata.name = self.options.copyTo
@@ -146,7 +146,7 @@ struct DebugPods {
         return try self.customized(container)
     }
 
-    /// Takes off a copy what would draw traffic to it or restart it, save what is to be kept.
+    /// Removes from a copy whatever would draw traffic to it or restart it, except what the flags keep.
     private func strip(_ pod: inout CoreV1.Pod) {
         if self.profile == .legacy || !self.options.keepLabels { pod.metadata.labels = [:] }
         guard self.profile != .legacy else { return }

@@ -5,12 +5,12 @@ internal import Wire
 enum DebugProfile: String, Sendable, CaseIterable {
     case legacy, general, baseline, netadmin, restricted, sysadmin
 
-    /// Changes the container that is to debug with.
+    /// Applies the profile to the debug container.
     func apply(to container: inout CoreV1.Container, isOnNode: Bool) {
         switch self {
         case .legacy: break
         case .general:
-            // On a node everything is there to see already.
+            // A pod on a node can already see all processes.
             if isOnNode { container.securityContext = nil } else { Self.add(["SYS_PTRACE"], to: &container) }
         case .baseline: container.securityContext = nil
         case .netadmin: Self.add(["NET_ADMIN", "NET_RAW"], to: &container)

@@ -56,7 +56,7 @@ struct AccessDescription {
         return out.formatted
     }
 
-    /// Without the namespace, as kubectl has it.
+    /// Returns the description's header, which omits the namespace, as kubectl does.
     private static func head(_ object: Message) -> Description {
         var out = Description()
         let metadata = object.objectMeta

@@ -57,7 +57,8 @@ struct AllocatedResources {
         return "\(sum) (\(percent)%)"
     }
 
-    /// Containers run at once; those before them one after the other.
+    /// Sums a resource over pods. Each counts with the total of its containers, or its largest init container if
+    /// greater.
     private func sum(_ name: String, pods: [CoreV1.Pod], amounts: Amounts) -> Quantity {
         pods.reduce(Quantity.zero) { total, pod in
             let running = pod.spec.containers.reduce(Quantity.zero) { sum, container in

@@ -9,7 +9,7 @@ struct ContainerDescription {
     /// The name and namespace of the pod, which its variables may refer to; nil in templates.
     var metadata: MetaV1.ObjectMeta?
 
-    /// The name of one in a template is a space further in, but what follows is not, as kubectl has it.
+    /// Writes the container. As in kubectl, its name, and only that, is indented by one more space in a template.
     func write(_ out: inout Description, isInTemplate: Bool = false) {
         out.line(1, "\(isInTemplate ? " " : "")\(self.container.name):")
         let inner = 2

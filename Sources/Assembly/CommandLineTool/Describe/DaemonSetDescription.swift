@@ -14,7 +14,7 @@ struct DaemonSetDescription {
         out.line(0, "Node-Selector:", Describing.list(nodes))
         out.pairs("Labels:", metadata.labels)
         out.annotations(metadata.annotations)
-        // These stand in no column.
+        // These lines are not aligned in columns.
         out.line(0, "Desired Number of Nodes Scheduled: \(status.desiredNumberScheduled)")
         out.line(0, "Current Number of Nodes Scheduled: \(status.currentNumberScheduled)")
         out.line(0, "Number of Nodes Scheduled with Up-to-date Pods: \(status.updatedNumberScheduled)")

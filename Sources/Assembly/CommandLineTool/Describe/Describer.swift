@@ -183,7 +183,7 @@ struct Describer {
         let metadata = object["metadata"]
         let name = metadata?["name"]?.string ?? ""
         let namespace = metadata?["namespace"]?.string
-        // The kubelet names its node in the uid's place.
+        // The kubelet's events carry the node's name as the UID.
         let uids = [metadata?["uid"]?.string ?? ""] + (resource.kind == "Node" ? [name] : [])
         var events: [CoreV1.Event] = []
         for uid in uids {

@@ -1,6 +1,6 @@
 internal import Documents
 
-/// `kubectl describe` of kinds that it knows nothing special about: all there is, under titles made of field names.
+/// `kubectl describe` of kinds without their own describer: all fields, under titles made from their names.
 struct GeneralDescription {
     var object: JSONValue
 
@@ -48,7 +48,7 @@ struct GeneralDescription {
         }
     }
 
-    /// As Go prints any value.
+    /// Formats a value as Go prints it.
     private static func text(_ value: JSONValue) -> String {
         switch value {
         case .null: "<nil>"

@@ -10,7 +10,7 @@ struct IngressDescription {
     }
 
     var ingress: NetworkingV1.Ingress
-    /// By the services' names.
+    /// The backends, by Service name.
     var backends: [String: Backend]
 
     /// The services that an ingress names.

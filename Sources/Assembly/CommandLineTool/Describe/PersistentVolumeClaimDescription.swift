@@ -5,7 +5,7 @@ internal import KubernetesAPI
 /// `kubectl describe persistentvolumeclaim`.
 struct PersistentVolumeClaimDescription {
     var claim: CoreV1.PersistentVolumeClaim
-    /// Those of its namespace.
+    /// The pods of the PVC's namespace.
     var pods: [CoreV1.Pod]
     var now: Instant
 
@@ -46,7 +46,7 @@ struct PersistentVolumeClaimDescription {
         return out.formatted
     }
 
-    /// The pods that mount it, and one that it was made for.
+    /// The pods that mount the PVC or own it.
     private var users: [CoreV1.Pod] {
         let owners = self.claim.metadata.ownerReferences.filter { $0.kind == "Pod" }.map(\.uid)
         return self.pods.filter { pod in
@@ -59,12 +59,12 @@ struct PersistentVolumeClaimDescription {
 }
 
 extension Describing {
-    /// The class that a claim names, in its field or as it was done before there was one.
+    /// Returns a PVC's StorageClass, from its field or from the legacy annotation.
     static func storageClass(of claim: CoreV1.PersistentVolumeClaim) -> String {
         claim.metadata.annotations[VolumeAnnotation.betaStorageClass] ?? claim.spec.storageClassName ?? ""
     }
 
-    /// The phase, or for how long the object has been on its way out.
+    /// Returns the phase or, for an object that is being deleted, how long it has been terminating.
     static func phase(_ phase: String, metadata: MetaV1.ObjectMeta, now: Instant) -> String {
         guard let deleted = metadata.deletionTimestamp else { return phase }
         return "Terminating (lasts \(HumanDuration.age(of: deleted, at: now)))"

@@ -7,7 +7,7 @@ struct ReplicaSetDescription {
     var selector: String
     var replicas: (current: Int32, desired: Int32)
     var template: CoreV1.PodTemplateSpec
-    /// Type, status and reason of each.
+    /// The type, status and reason of each condition.
     var conditions: [[String]]
     var pods: PodCounts
 

@@ -9,7 +9,7 @@ enum VolumeDescription {
         guard !volumes.isEmpty else { return out.line(titleLevel, "Volumes:", "<none>") }
         out.line(titleLevel, "Volumes:")
         for volume in volumes {
-            // In templates a space further in, but what follows is not, as kubectl has it.
+            // As in kubectl, the name, and only that, is indented by one more space in a template.
             out.line(1, "\(isInTemplate ? " " : "")\(volume.name):")
             Self.write(volume.volumeSource, &out)
         }
@@ -51,7 +51,7 @@ enum VolumeDescription {
         Self.write("NFS (an NFS mount that lasts the lifetime of a pod)", fields: fields, into: &out)
     }
 
-    /// The values stand as far in as their titles, as kubectl has it.
+    /// Writes the `VolumeAttributes`, with the values indented as kubectl indents them.
     private static func attributes(_ attributes: [String: String], _ out: inout Description) {
         guard !attributes.isEmpty else { return out.line(Self.level, "VolumeAttributes:", "<none>") }
         for (index, pair) in attributes.sorted(by: { $0.key < $1.key }).enumerated() {

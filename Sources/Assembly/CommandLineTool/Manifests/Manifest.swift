@@ -6,13 +6,13 @@ struct Manifest: Sendable {
     var resource: ServedResource
     /// The object as it was written.
     var json: JSONValue
-    /// The file.
+    /// The file that the object came from.
     var source: String
 
     var name: String { self.json["metadata"]?["name"]?.string ?? "" }
     var namespace: String? { self.json["metadata"]?["namespace"]?.string.flatMap { $0.isEmpty ? nil : $0 } }
 
-    /// - Throws: `CommandError` for what is no object of a kind that the server has.
+    /// - Throws: `CommandError` unless the value is an object of a kind that the server serves.
     init(_ json: JSONValue, source: String, _ served: ServedResources) throws(CommandError) {
         guard let kind = json["kind"]?.string, !kind.isEmpty else {
             throw CommandError("unable to decode \"\(source)\": Object 'Kind' is missing in '\(json.text)'")

@@ -13,10 +13,10 @@ struct ManifestOptions: ParsableArguments {
 
     var isEmpty: Bool { self.filenames.isEmpty }
 
-    /// The objects of all files, in order, and what is wrong with the others: one error for all, if any.
+    /// Reads the objects of all files, in order. Invalid documents are reported together in one error.
     ///
-    /// - Parameter validates: a document that is no object ends its file.
-    /// - Throws: `CommandError` where there is no such file.
+    /// - Parameter validates: if true, a document that is not an object ends the reading of its file.
+    /// - Throws: `CommandError` if a file does not exist.
     func read(
         _ served: ServedResources,
         validates: Bool = false

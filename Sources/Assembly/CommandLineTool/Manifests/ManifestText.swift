@@ -3,7 +3,7 @@ internal import Documents
 /// The documents of one file, as far as they can be read: YAML between lines of `---`, or JSON values one behind the
 /// other.
 struct ManifestText: Sendable {
-    /// Without empty ones.
+    /// The documents that were read, without empty ones.
     private(set) var documents: [JSONValue] = []
     /// The error that prevented reading the rest.
     private(set) var failure: String?
@@ -42,7 +42,7 @@ struct ManifestText: Sendable {
         if value != .null { self.documents.append(value) }
     }
 
-    /// The text as UTF-8 without a byte order mark, of whatever Unicode encoding the mark tells.
+    /// Converts text to UTF-8 from the Unicode encoding that its byte order mark indicates, and removes the mark.
     private static func unmarked(_ bytes: [UInt8]) -> [UInt8] {
         if bytes.starts(with: [0xEF, 0xBB, 0xBF]) { return Array(bytes.dropFirst(3)) }
         let isLittleEndian = bytes.starts(with: [0xFF, 0xFE])

@@ -6,7 +6,7 @@ internal import Wire
 /// Fields that the last applied manifest had and the new one has not are removed; fields that only the server knows
 /// stay. Lists with a merge key are merged element by element, as a strategic merge patch does; others are replaced.
 struct ThreeWayMerge {
-    /// The declaration that guides the merge; nil within values that have none.
+    /// Returns the merged value. `schema` guides the merge, and is nil within values that have none.
     static func merge(
         live: JSONValue,
         last: JSONValue?,

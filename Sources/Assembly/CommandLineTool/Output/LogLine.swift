@@ -8,7 +8,7 @@ enum LogLine {
         return Self.head("E") + "\"\(message)\" err=\"\(quoted)\"\n"
     }
 
-    /// Something that may be wrong.
+    /// Formats a warning as a log line.
     static func warning(_ text: String) -> String { Self.head("W") + text + "\n" }
 
     private static func head(_ letter: String) -> String {

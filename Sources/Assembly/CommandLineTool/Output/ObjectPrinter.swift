@@ -8,7 +8,7 @@ struct ObjectPrinter {
     var showsNamespace = false
     var showsLabels = false
     var showsManagedFields = false
-    /// The columns' widths so far: what a watch adds is no narrower.
+    /// The columns' widths so far, so that rows added by a watch are never narrower.
     private var widths: [Int] = []
 
     init(format: OutputFormat) {
@@ -40,7 +40,7 @@ struct ObjectPrinter {
         return TabWriter.table.format(text, remembering: &self.widths)
     }
 
-    /// One object alone, or several as a list; of a table's format nothing.
+    /// Formats one object, or several as a list, as JSON or YAML. Returns "" for the other formats.
     func text(_ objects: [JSONValue], isList: Bool) -> String {
         let document = isList ? Self.list(objects.map(self.cleaned)) : objects.first.map(self.cleaned) ?? .null
         switch self.format {

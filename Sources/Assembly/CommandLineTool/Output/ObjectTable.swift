@@ -6,9 +6,9 @@ internal import Documents
 struct ObjectTable: Hashable, Sendable {
     struct Column: Hashable, Sendable {
         var name: String
-        /// Its cells name the objects.
+        /// True if the column holds the objects' names.
         var isName = false
-        /// Only wide output shows it.
+        /// True if the column appears only in wide output.
         var isWide = false
     }
 
@@ -20,12 +20,12 @@ struct ObjectTable: Hashable, Sendable {
     /// The `Accept` header; servers without Table support send objects.
     static let accepted = "application/json;as=Table;v=v1;g=meta.k8s.io,application/json"
 
-    /// Empty in all events of a watch but the first.
+    /// The column definitions; in a watch, only the first event has them.
     var columns: [Column]
     var rows: [Row]
     var resourceVersion: String
 
-    /// - Parameter now: what the ages of objects are told by that come as such.
+    /// - Parameter now: the reference time for ages, if the server sent objects instead of a Table.
     init(_ answer: JSONValue, now: Instant) {
         self.resourceVersion = answer["metadata"]?["resourceVersion"]?.string ?? ""
         if answer["kind"] == "Table" {

@@ -19,7 +19,7 @@ package struct StandardTerminal: OutputStreams {
 
     package init() {}
 
-    /// Ends the program when nobody takes the output: what was asked for cannot be done then.
+    /// Writes to standard output, and exits if nobody reads it any more.
     package func write(_ bytes: [UInt8]) {
         guard let failure = Self.write(bytes, to: STDOUT_FILENO) else { return }
         if failure == EPIPE { exit(Self.brokenPipe) }
@@ -28,7 +28,7 @@ package struct StandardTerminal: OutputStreams {
     }
 
     package func writeError(_ bytes: [UInt8]) {
-        // Where errors cannot be shown, there is nowhere to show this one.
+        // If standard error cannot be written, there is nowhere to report that.
         _ = Self.write(bytes, to: STDERR_FILENO)
     }
 

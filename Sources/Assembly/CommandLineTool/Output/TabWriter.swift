@@ -5,7 +5,7 @@
 package struct TabWriter {
     package var widthMin: Int
     package var padding: Int
-    /// Columns never get narrower, also from one text to the next.
+    /// True if columns never get narrower from one text to the next.
     package var remembersWidths = false
 
     /// The columns of `kubectl get`.
@@ -18,7 +18,7 @@ package struct TabWriter {
         return self.format(text, remembering: &widths)
     }
 
-    /// - Parameter remembered: of earlier texts' columns; takes up those of this one.
+    /// - Parameter remembered: the column widths of earlier texts, which are updated with those of this one.
     package func format(_ text: String, remembering remembered: inout [Int]) -> String {
         let lines = text.split(separator: "\n", omittingEmptySubsequences: false).map {
             $0.split(separator: "\t", omittingEmptySubsequences: false).map(String.init)

@@ -28,7 +28,7 @@ struct UsageAmounts: Hashable, Sendable {
     /// `250m`, `12Mi`.
     var cells: [String] { ["\(self.processors.milliValue)m", "\(self.memory.value / (1 << 20))Mi"] }
 
-    /// Each amount, followed by its share of what there is.
+    /// Returns each amount, followed by its percentage of what is available.
     func cells(of available: [String: Resource.Quantity]) -> [String] {
         let shares = [("cpu", self.processors), ("memory", self.memory)].map { resource, amount -> [String] in
             guard let whole = available[resource]?.amount else { return [] }

@@ -1,10 +1,10 @@
 internal import KubernetesAPI
 
-/// By what `top` sorts: the greatest first.
+/// The resource by which `top` sorts, in descending order.
 enum UsageOrder: String {
     case cpu, memory
 
-    /// Sorts what is sorted by name; as it is where no order is given.
+    /// Sorts items by usage. Without an order they stay as they are, sorted by name.
     static func sorted<T>(_ items: [T], by order: UsageOrder?, _ amounts: (T) -> UsageAmounts) -> [T] {
         switch order {
         case nil: items

@@ -1,7 +1,7 @@
 internal import KubernetesClient
 internal import Synchronization
 
-/// Shows what the server warns of, each text once.
+/// Prints the server's warnings, each distinct text once.
 final class WarningTransport: APITransport {
     private let transport: HTTPAPITransport
     private let terminal: any OutputStreams

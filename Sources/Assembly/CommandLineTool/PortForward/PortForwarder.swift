@@ -7,8 +7,8 @@ internal import Streams
 internal import Synchronization
 internal import Transport
 
-/// Carries connections to ports of this machine into a pod, until it is interrupted or the connection to the pod is
-/// lost: each is two streams, one for its bytes and one for what goes wrong, of one session.
+/// Forwards connections from local ports to a pod, until it is interrupted or loses the connection to the pod. Each
+/// connection uses two streams of one session, one for data and one for errors.
 final class PortForwarder: Sendable {
     private static let subprotocol = "SPDY/3.1+portforward.k8s.io"
 
@@ -42,7 +42,7 @@ final class PortForwarder: Sendable {
 
     /// Forwards what the listeners accept.
     ///
-    /// - Throws: `CommandError` when the connection to the pod is lost. An interrupt ends it well.
+    /// - Throws: `CommandError` when the connection to the pod is lost. An interrupt ends it without an error.
     func run(_ listeners: PortListeners) async throws {
         let interrupts = await SignalTrap.stream(of: Signal.interrupt)
         let isLost = await withTaskGroup(of: Bool.self) { group in
@@ -92,7 +92,7 @@ final class PortForwarder: Sendable {
             try? await connection.executeThenClose { inbound, outbound in
                 await Self.relay(data, from: inbound, to: outbound)
             }
-            // What the pod has not been sent yet, it will not miss.
+            // Data that has not been sent to the pod yet is dropped.
             await data.reset()
             failure = await Self.text(of: errors)
         } catch {
@@ -117,7 +117,7 @@ final class PortForwarder: Sendable {
                     for try await bytes in inbound { try await data.write(bytes) }
                     if !Task.isCancelled { await data.finish() }
                 } catch {
-                    // Whoever connected is gone, or the session is.
+                    // The local client or the session is gone.
                     data.input.cancel()
                 }
             }
@@ -128,7 +128,7 @@ final class PortForwarder: Sendable {
         }
     }
 
-    /// All that comes on the stream for errors; nil for nothing.
+    /// Reads the error stream to its end; returns nil if it is empty.
     private static func text(of errors: SPDYStream) async -> String? {
         var text = ByteBuffer()
         while let bytes = await errors.input.next() { text.writeImmutableBuffer(bytes) }

@@ -7,7 +7,7 @@ struct PortListeners: Sendable {
     typealias Connection = NIOAsyncChannel<ByteBuffer, ByteBuffer>
     typealias Socket = NIOAsyncChannel<Connection, Never>
 
-    /// A socket, and the ports it stands for: the local one is known by now.
+    /// A listening socket and its port mapping, with the local port resolved.
     struct Listener: Sendable {
         var socket: Socket
         var mapping: PortMapping
@@ -15,7 +15,7 @@ struct PortListeners: Sendable {
 
     private(set) var listeners: [Listener] = []
 
-    /// Listens for all mappings; says where, and where not.
+    /// Listens for all mappings, and prints each success and failure.
     ///
     /// - Throws: `CommandError` when no port can be listened on at all.
     init(_ mappings: [PortMapping], on addresses: [ListenAddress], _ terminal: any OutputStreams) async throws {

@@ -1,6 +1,6 @@
 /// A port of this machine and the port of the pod that it stands for.
 struct PortMapping: Hashable, Sendable, CustomStringConvertible {
-    /// 0: any that is free.
+    /// The local port; 0 means any free port.
     var local: UInt16
     var remote: UInt16
 

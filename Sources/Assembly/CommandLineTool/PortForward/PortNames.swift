@@ -1,14 +1,14 @@
 internal import KubernetesAPI
 
-/// Puts numbers of a pod's ports in the place of names, and of the ports of a service.
+/// Resolves port names and Service ports to the pod's port numbers.
 struct PortNames {
     var pod: CoreV1.Pod
     /// The service whose ports are meant; nil: the pod's own.
     var service: CoreV1.Service?
 
-    /// The mappings in a form without names.
+    /// Returns the mappings with port numbers only.
     ///
-    /// - Throws: `CommandError` for ports that there are not, or that carry no streams.
+    /// - Throws: `CommandError` for ports that do not exist or are UDP only.
     func resolve(_ texts: [String]) throws -> [String] {
         let datagrams = self.datagramPorts
         for text in texts {

@@ -15,7 +15,7 @@ struct ProxyFilter: Sendable {
         self.rejectedMethods = try Self.expressions(rejectMethods)
     }
 
-    /// False also for a request that is too long for an expression to judge.
+    /// True if the filter accepts the request; false also if it is too long to be matched.
     func accepts(method: String, path: String, authority: String) -> Bool {
         guard self.rejectedPaths.allSatisfy({ $0.isFound(in: path) == false }),
             self.rejectedMethods.allSatisfy({ $0.isFound(in: method) == false })

@@ -10,7 +10,7 @@ final class ProxyHandler: HTTPHandler {
     private let requests: HTTPClient
     private let upgrades: HTTPClient
     private let filter: ProxyFilter?
-    /// Ends with a slash, as the other prefix does.
+    /// The API's path prefix. Like the other prefix, it ends with a slash.
     private let prefix: String
     private let serverPath: String
     private let files: (prefix: String, server: FileServer)?
@@ -28,7 +28,7 @@ final class ProxyHandler: HTTPHandler {
         var options = HTTPClientOptions()
         options.version = .http1
         self.upgrades = try HTTPClient(endpoint: endpoint, tls: tls, options: options, logger: logger)
-        // Whatever the server is: it need not be one of ours.
+        // The protocol is negotiated, because the server need not be Martlet.
         options.version = tls == nil ? .http1 : .negotiated
         options.connectionsMax = 1024
         self.requests = try HTTPClient(endpoint: endpoint, tls: tls, options: options, logger: logger)
@@ -57,7 +57,7 @@ final class ProxyHandler: HTTPHandler {
         guard path.hasPrefix(self.prefix) else {
             return try await FileServer.refuse(404, text: "404 page not found", to: response)
         }
-        // The part behind the prefix, which kubectl leaves where it is part of the API's own paths.
+        // The prefix is stripped, except that kubectl keeps one that is part of the API's own paths.
         let isOwn = self.prefix.hasPrefix("/api")
         let asked = isOwn ? target : "/" + target.dropFirst(self.prefix.count)
         let judged = isOwn ? path : "/" + path.dropFirst(self.prefix.count)

@@ -2,8 +2,8 @@ internal import Dispatch
 internal import Linux
 internal import NIOCore
 
-/// Reads a descriptor whose bytes may be long in coming, as those that somebody types. Waits on a thread outside of the
-/// cooperative pool, and not beyond the end of the task that asked. One task reads.
+/// Reads a descriptor that may block for long, such as a terminal. It waits on a thread outside the cooperative pool,
+/// and stops when the calling task is cancelled. Only one task may read.
 struct InputReader: Sendable {
     private static let chunkBytes = 64 * 1024
 
@@ -23,7 +23,7 @@ struct InputReader: Sendable {
                 DispatchQueue.global().async { continuation.resume(returning: self.wait()) }
             }
         } onCancel: {
-            // A full pipe has said so already.
+            // If the pipe is full, the cancellation has already been signalled.
             try? self.cancellation.writing.writeAll([0])
         }
     }

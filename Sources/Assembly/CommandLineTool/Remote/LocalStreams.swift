@@ -13,7 +13,7 @@ struct LocalStreams: Sendable {
     /// True if the terminal is in raw mode, passing each key to the command.
     var isRaw: Bool
 
-    /// Says so when there is no terminal to hand over.
+    /// Prints a warning if a TTY is requested but standard input is not a terminal.
     init(stdin: Bool, tty: Bool, quiet: Bool, _ terminal: any OutputStreams) {
         self.hasInput = stdin
         self.isRaw = stdin && tty && Terminal.isTerminal(Self.input)
@@ -33,7 +33,7 @@ struct LocalStreams: Sendable {
         return command
     }
 
-    /// Hands the terminal over for as long as `body` runs. Whatever ends the program gives it back.
+    /// Hands the terminal over while `body` runs, and restores it afterwards or when a signal ends the program.
     func whileAttached(_ body: @Sendable () async throws -> Void) async throws {
         guard self.hasInput, Terminal.isTerminal(Self.input) else { return try await body() }
         if self.isRaw { try RawMode.enter(Self.input) }

@@ -2,7 +2,7 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Linux
 
-/// A client of what runs in a container already.
+/// Attaches to the process that is already running in a container.
 struct PodAttachment {
     var pod: CoreV1.Pod
     var stdin: Bool
@@ -31,7 +31,7 @@ struct PodAttachment {
         )
         var command = try streams.command(session.terminal)
         if let size = streams.size {
-            // A change of size makes programs draw what the newcomer has not seen.
+            // A change of size makes programs redraw the screen for the newly attached client.
             let other = Terminal.Size(columns: size.columns &+ 1, rows: size.rows &+ 1)
             command.sizes = [other, size]
         }

@@ -26,7 +26,7 @@ struct PodContainer: Sendable {
         self.isEphemeral = isEphemeral
     }
 
-    /// The container that is named; of no name, the pod's default one, which is said where there are others.
+    /// Returns the named container or, without a name, the pod's default one, with a notice if there are others.
     static func choose(
         _ name: String?,
         in pod: CoreV1.Pod,

@@ -20,7 +20,7 @@ struct PodExecution: Sendable {
             throw CommandError("cannot exec into a container in a completed pod; current phase is \(phase)")
         }
         self.pod = pod
-        // What is named may be unknown here and known to the server, which has the last word.
+        // A name that is unknown here may be known to the server, which decides.
         if let container, !container.isEmpty {
             self.container = container
         } else {

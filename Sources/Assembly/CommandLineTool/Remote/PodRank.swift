@@ -22,7 +22,7 @@ struct PodRank: Comparable {
             ready == nil ? 0 : 1,
             // A terminating pod stays ready for its grace period. Its logs are as good as any.
             purpose == .logs ? .max : pod.metadata.deletionTimestamp?.instant.nanosecondsSinceEpoch ?? .max,
-            // Long ready is better, and so is long there.
+            // A pod that has been ready for longer ranks higher, as does an older one.
             Self.age(ready?.lastTransitionTime),
             purpose == .logs ? restarts : -restarts,
             Self.age(pod.metadata.creationTimestamp),
@@ -31,7 +31,7 @@ struct PodRank: Comparable {
 
     static func < (left: PodRank, right: PodRank) -> Bool { left.parts.lexicographicallyPrecedes(right.parts) }
 
-    /// Pods that are over count as much as running ones where logs are wanted, else as little as those to come.
+    /// Ranks a phase. Terminated pods rank like running ones for logs, and like pending ones otherwise.
     private static func phase(_ phase: String, for purpose: Purpose) -> Int64 {
         switch phase {
         case "Running": 2

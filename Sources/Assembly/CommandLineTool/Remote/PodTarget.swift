@@ -17,7 +17,7 @@ struct PodTarget: Sendable {
         self.object = object
     }
 
-    /// Reads what is named `NAME`, of a pod, or `TYPE/NAME`.
+    /// Fetches the object named `TYPE/NAME`, or the pod named `NAME`.
     init(_ name: String, _ session: Session) async throws {
         let parts = name.split(separator: "/", omittingEmptySubsequences: false).map(String.init)
         switch parts.count {
@@ -37,9 +37,9 @@ struct PodTarget: Sendable {
         self.init(resource: resource, object: try await session.get(resource, name))
     }
 
-    /// The pod, or the best of the pods; waits for one where there is none yet. Answers how many there are, too.
+    /// Returns the pod, or the best of the selected pods, and their number. Waits for a pod if there is none yet.
     ///
-    /// - Parameter failure: what cannot be done to an object that has nothing to do with pods.
+    /// - Parameter failure: names the failed action in the error for an object that has no pods.
     func pod(
         for purpose: PodRank.Purpose,
         timeout: Duration,
@@ -80,7 +80,7 @@ struct PodTarget: Sendable {
     }
 
     private func selector(_ failure: String) throws -> String {
-        // kubectl tells the object's type as its own language writes it.
+        // kubectl prints the object's Go type.
         let type = "*\(self.resource.version).\(self.resource.kind)"
         guard Self.selecting.contains(self.resource.kind), let workload = Workload(self.object) else {
             throw CommandError("\(failure) \(type): selector for \(type) not implemented")

@@ -15,15 +15,14 @@ struct RemoteCommandClient: Sendable {
     /// The command's standard input; nil: none.
     var input: InputReader?
     var output: Sink
-    /// Nil on a terminal, where both outputs come as one.
+    /// The sink for standard error; nil on a terminal, where both outputs are merged.
     var error: Sink?
-    /// The terminal's size, told one after the other at the beginning; what it becomes later follows. Empty: no
-    /// terminal that is looked at.
+    /// The terminal sizes to send at the start, in order; later resizes follow. Empty if no terminal is tracked.
     var sizes: [Terminal.Size] = []
 
-    /// Runs it to its end.
+    /// Runs the command to its end.
     ///
-    /// - Throws: `CommandError` with the exit code of a command that did not end well, `BrokenStream`.
+    /// - Throws: `CommandError` with the exit code of a failed command, or `BrokenStream`.
     func run(_ request: APIRequest, _ session: Session) async throws {
         let connection: UpgradedConnection
         do {
@@ -50,7 +49,7 @@ struct RemoteCommandClient: Sendable {
         try RemoteStatus.check(status)
     }
 
-    /// Sends all input and that it ends. Where that fails, receiving fails too and tells.
+    /// Sends all input, and then closes the channel. Errors are ignored, because receiving fails too and reports them.
     private static func send(
         _ input: InputReader,
         to socket: WebSocketConnection,
@@ -84,7 +83,7 @@ struct RemoteCommandClient: Sendable {
         try? await socket.send(channels.encode(channel: channel, text, mask: socket.mask))
     }
 
-    /// Sorts what comes until the other side closes; answers what it says of the command's end.
+    /// Dispatches the incoming channels until the peer closes, and returns the command's exit status.
     private func receive(_ socket: WebSocketConnection, _ channels: ChannelProtocol) async throws -> ByteBuffer {
         var decoder = ChannelDecoder(channels)
         var status = ByteBuffer()
@@ -98,7 +97,7 @@ struct RemoteCommandClient: Sendable {
                 }
             }
         } catch is TransportError {
-            // Broken: said below.
+            // A broken connection is reported below.
         }
         guard socket.isClosed || status.readableBytes > 0 else { throw BrokenStream() }
         return status
@@ -111,7 +110,8 @@ extension RemoteCommandClient {
         private static let nonZeroExitCode = "NonZeroExitCode"
         private static let exitCodeCause = "ExitCode"
 
-        /// - Throws: `CommandError` in kubectl's words, for all ends but the good one. Nothing said is a good one.
+        /// Throws `CommandError` in kubectl's wording unless the status is a success. An empty status counts as
+        /// success.
         static func check(_ text: ByteBuffer) throws {
             guard text.readableBytes > 0 else { return }
             let status: MetaV1.Status

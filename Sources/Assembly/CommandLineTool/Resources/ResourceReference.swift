@@ -3,7 +3,7 @@ internal import KubernetesClient
 /// A resource type and object names given on the command line.
 struct ResourceReference: Hashable, Sendable {
     var resource: ServedResource
-    /// Empty: all objects of the kind.
+    /// The objects' names; empty means all objects of the kind.
     var names: [String]
 
     /// Reads `pods`, `po,svc`, `deploy/web svc/web`, `pod a b`, `deployments.apps`, `all`.

@@ -26,7 +26,8 @@ struct ServedResource: Hashable, Sendable {
     /// "pods", "deployments.apps".
     var groupResource: GroupResource { GroupResource(group: self.group, resource: self.plural) }
 
-    /// The objects of an answer, which is a list or one of them; lists leave out what their items have in common.
+    /// Returns the objects of a response, a list or a single object. List items get the `apiVersion` and `kind` they
+    /// omit.
     func objects(in answer: JSONValue) -> [JSONValue] {
         guard answer["kind"]?.string?.hasSuffix("List") == true, let items = answer["items"]?.array else {
             return [answer]

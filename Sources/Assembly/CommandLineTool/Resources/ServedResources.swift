@@ -6,7 +6,7 @@ internal import KubernetesClient
 struct ServedResources: Sendable {
     let resources: [ServedResource]
 
-    /// Those that come with Kubernetes: enough for what has to do with pods, at the cost of no request.
+    /// The built-in resources, which suffice for commands on pods and need no discovery request.
     static let builtIn = ServedResources(resources: ResourceRegistry.builtIn.resources.map(ServedResource.init))
 
     /// Finds a resource by its plural, singular, short name or kind, alone or with `.group` or `.version.group`; the
@@ -27,7 +27,7 @@ struct ServedResources: Sendable {
         return found
     }
 
-    /// Those that a category such as `all` stands for, each in one version; else the one that has the name.
+    /// Returns the resources of a category such as `all`, each in one version, or else the one resource with the name.
     func resources(named name: String) throws -> [ServedResource] {
         var known: Set<GroupResource> = []
         let members = self.resources.filter {
@@ -51,7 +51,7 @@ struct ServedResources: Sendable {
 }
 
 extension ServedResources {
-    /// Both halves of what a server tells of itself: the core group's, and that of all others.
+    /// Reads the server's two discovery documents: that of the core group, and that of all other groups.
     init(_ lists: [JSONValue]) throws {
         self.init(
             resources: try lists.flatMap { list in

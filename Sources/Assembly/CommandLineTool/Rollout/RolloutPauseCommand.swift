@@ -67,7 +67,7 @@ struct RolloutRestartCommand: SessionCommand {
 }
 
 extension RolloutWorkload {
-    /// Nil of what cannot be paused.
+    /// True if the workload is paused; nil for kinds that cannot be paused.
     fileprivate var isPaused: Bool? {
         guard self.object.schema == AppsV1.Deployment.schema else { return nil }
         return AppsV1.Deployment(underlying: self.object).spec.paused

@@ -8,7 +8,7 @@ struct RolloutStatus: Hashable, Sendable {
 
     private static let revision = "deployment.kubernetes.io/revision"
 
-    /// - Parameter revision: the one that a deployment is to run; 0: any.
+    /// - Parameter revision: the revision that a Deployment must run; 0 accepts any.
     /// - Throws: `CommandError` where the rollout has failed, or there is none of the kind.
     init(_ object: Message, kind: String, revision: Int64 = 0) throws(CommandError) {
         switch object.schema {

@@ -4,7 +4,7 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Wire
 
-/// Says how far a rollout is, and with `--watch` (the default) until it is done.
+/// Prints a rollout's progress and, with `--watch` (the default), follows it until it is done.
 struct RolloutStatusCommand: SessionCommand {
     static let configuration = CommandConfiguration(commandName: "status", abstract: "Show the status of the rollout.")
 

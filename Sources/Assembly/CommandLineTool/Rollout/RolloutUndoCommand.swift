@@ -49,7 +49,7 @@ struct RolloutUndoCommand: SessionCommand {
         }
     }
 
-    /// The template of a revision; of 0: of the one before the newest.
+    /// Returns the pod template of a revision; 0 means the revision before the newest.
     private static func template(
         _ history: RolloutHistory,
         _ workload: RolloutWorkload,

@@ -35,7 +35,7 @@ struct RolloutTargets: ParsableArguments {
     @Argument(help: "TYPE [NAME ...] or TYPE/NAME ...") var arguments: [String] = []
     @Option(name: [.customShort("l"), .long], help: "Selector (label query).") var selector = ""
 
-    /// Does something to each object, and tells at the end of those for which it failed.
+    /// Runs `body` for each object, and reports all failures at the end.
     func forEach(_ session: Session, _ body: (RolloutWorkload) async throws -> Void) async throws {
         guard !self.arguments.isEmpty else { throw CommandError("required resource not specified") }
         var failures: [any Error] = []

@@ -8,14 +8,14 @@ struct AdmissionAttributes: Sendable {
         case create = "CREATE"
         case update = "UPDATE"
         case delete = "DELETE"
-        /// A connection to the object is asked for; what is seen are the options of that.
+        /// A connection to the object is requested; admission sees the connection's options.
         case connect = "CONNECT"
     }
 
     var operation: Operation
     var call: ResourceCall
-    /// The object as it shall be, in the stored version; of a deletion as it is. Or what is asked of the object: the
-    /// options of a connection, a scale, a binding, an eviction, a request of a token.
+    /// The new object in the storage version; for a deletion, the existing object. For some subresources it is their
+    /// own kind: connect options, a Scale, a Binding, an Eviction or a TokenRequest.
     var object: Message
     /// The object as it was; nil when it is created.
     var old: Message?
@@ -24,7 +24,7 @@ struct AdmissionAttributes: Sendable {
     var deletion = MetaV1.DeleteOptions()
     /// The usage charged to the namespace's ResourceQuotas for this write.
     var quotaCharges: [QuotaCharge] = []
-    /// The numbers that a service took by this write.
+    /// The cluster IPs and node ports that this write allocated for a Service.
     var serviceNumbers = ServiceNumbers()
     /// The mutating webhooks' reinvocation state for this write.
     var reinvocation = Reinvocation()
@@ -43,12 +43,12 @@ struct AdmissionAttributes: Sendable {
     /// True if the write carries a subresource's own kind rather than the object itself.
     var isOnPart: Bool { self.object.schema != self.definition.schema }
 
-    /// The name of the object that is written, or of which something is asked.
+    /// The name of the object that is written, or whose subresource is called.
     var name: String { self.isOnPart ? self.call.name : self.object.objectMeta.name }
-    /// Its namespace.
+    /// The namespace of the object that is written, or whose subresource is called.
     var namespace: String { self.isOnPart ? self.call.namespace : self.object.objectMeta.namespace }
 
-    /// An object as it is shown to who wants to see a version of the resource.
+    /// Converts an object to the version of `definition`. A subresource's own kind is returned unchanged.
     func shown(_ object: Message, as definition: ResourceDefinition) -> Message {
         self.isOnPart ? object : VersionConversion.convert(object, to: definition.schema)
     }
@@ -68,12 +68,12 @@ struct AdmissionAttributes: Sendable {
         self.object = object.underlying
     }
 
-    /// The object as a value of its type, where the write is on the object itself of that kind.
+    /// Returns the object as `T`; nil unless the write is on an object of that kind, not on a subresource.
     func object<T: TypedMessage>(as type: T.Type) -> T? {
         self.isOn(type) ? T(underlying: self.object) : nil
     }
 
-    /// The object as it was, likewise.
+    /// Returns the old object as `T`; nil if there is none or the write is not on an object of that kind.
     func old<T: TypedMessage>(as type: T.Type) -> T? {
         self.isOn(type) ? self.old.map { T(underlying: $0) } : nil
     }
@@ -81,7 +81,7 @@ struct AdmissionAttributes: Sendable {
     var user: User { self.call.user }
     var notes: RequestNotes { self.call.request.notes }
 
-    /// Tells the client what is no good about an object that is valid.
+    /// Adds warnings for the client about questionable parts of a valid object.
     func warnOfObject() {
         guard self.subresource.isEmpty else { return }
         for text in ObjectWarnings.texts(of: self.object, from: self.old) { self.notes.warn(text) }

@@ -4,14 +4,14 @@ struct AdmissionChain: Sendable {
     /// System steps that complete an object after all other mutation is done.
     var system: [any AdmissionStep] = []
 
-    /// Both phases that may change the object.
+    /// Runs both phases that may change the object: `mutate` and `complete`.
     func admit(_ attributes: inout AdmissionAttributes) async throws {
         try await self.mutate(&attributes)
         try await self.complete(&attributes)
     }
 
-    /// Mutating admission. Where a webhook has changed the object, the steps see it once more: what it brought in is
-    /// held to the same rules, and the webhooks that want that are asked again.
+    /// Runs mutating admission. If a webhook changed the object, the steps run once more, so that its changes are
+    /// subject to the same rules and the webhooks that ask for reinvocation are called again.
     func mutate(_ attributes: inout AdmissionAttributes) async throws {
         for step in self.steps where step.sees(attributes) { try await step.admit(&attributes) }
         if attributes.reinvocation.begin() {
@@ -24,7 +24,7 @@ struct AdmissionChain: Sendable {
         for step in self.system where step.sees(attributes) { try await step.admit(&attributes) }
     }
 
-    /// All that may only refuse it; the object is valid by the rules of its kind.
+    /// Runs validating admission, on an object that has passed the validation of its kind.
     func validate(_ attributes: inout AdmissionAttributes) async throws {
         for step in self.steps + self.system where step.sees(attributes) { try await step.validate(&attributes) }
     }

@@ -16,7 +16,7 @@ package struct AdmissionConfiguration: Hashable, Sendable {
     /// The limits of `EventRateLimit`.
     private(set) var eventLimits: [EventLimit] = []
 
-    /// Nothing is told to anybody.
+    /// Creates a configuration that configures no plugin.
     package init() {}
 
     /// Reads YAML or JSON; throws a `ConfigurationError` that names the field.
@@ -54,7 +54,7 @@ package struct AdmissionConfiguration: Hashable, Sendable {
         }
     }
 
-    /// A plugin's own configuration, which stands in its entry or in a file that this names; nil where there is none.
+    /// Returns a plugin's configuration, either inline in its entry or from the file it names; nil if it has none.
     private static func root(
         of plugin: ConfigurationField,
         kind: String,

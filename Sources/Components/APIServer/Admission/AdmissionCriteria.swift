@@ -2,21 +2,21 @@ internal import KubernetesAPI
 
 /// The match criteria of an admission webhook or policy.
 struct AdmissionCriteria: Hashable, Sendable {
-    /// A write is of a rule, and its object of one of these names; of any name where there are none.
+    /// A rule that a write must match, and the object names it is limited to; no names means any name.
     struct Rule: Hashable, Sendable {
         var names: [String] = []
         var rule: AdmissionRegistrationV1.RuleWithOperations
     }
 
-    /// One must fit.
+    /// The rules of which at least one must match.
     var rules: [Rule]
-    /// None may fit.
+    /// The rules of which none may match.
     var excluded: [Rule] = []
-    /// Every write fits where there are no rules.
+    /// True if an empty list of rules matches every write.
     var fitsWithoutRules = false
     var namespaceSelector: MetaV1.LabelSelector?
     var objectSelector: MetaV1.LabelSelector?
-    /// Rules are also for the same objects in other versions.
+    /// True if rules also match the same objects in other API versions (`matchPolicy: Equivalent`).
     var matchesEquivalents: Bool
 }
 

@@ -1,15 +1,15 @@
 internal import KubernetesAPI
 internal import Wire
 
-/// Tells whether a write is one that a webhook or a policy is about, and in which version it is to see the object.
+/// Decides whether a webhook or policy applies to a write, and in which API version it sees the object.
 struct AdmissionMatcher: Sendable {
     private static let ownGroup = "admissionregistration.k8s.io"
 
     let stored: StoredObjects
 
-    /// The resource as the rules name it; nil when the write does not fit.
+    /// Returns the resource in the version that the rules name; nil if the write does not match.
     func match(_ criteria: AdmissionCriteria, _ attributes: AdmissionAttributes) async throws -> ResourceDefinition? {
-        // Nothing that decides on writes must stand in the way of its own removal.
+        // A webhook or policy must never be able to block its own removal.
         guard attributes.definition.group != Self.ownGroup else { return nil }
         guard
             self.definition(
@@ -72,11 +72,11 @@ struct AdmissionMatcher: Sendable {
         return isResource && (named.names.isEmpty || named.names.contains(attributes.name))
     }
 
-    /// The selector finds the object as it is, or as it was.
+    /// True if the selector matches the new or the old object.
     private static func selects(_ selector: MetaV1.LabelSelector?, _ attributes: AdmissionAttributes) -> Bool {
         guard let selector else { return true }
         guard let found = try? LabelSelector(selector) else { return false }
-        // Options have no labels, so that only a selector of everything finds them.
+        // Connect options have no labels, so only an empty selector matches them.
         guard attributes.operation != .connect else { return found.isEverything }
         return [attributes.object, attributes.old].compactMap { $0 }.contains { found.matches($0.objectMeta.labels) }
     }

@@ -2,7 +2,7 @@ internal import KubernetesAPI
 
 /// The admission plugins by Kubernetes' names, in the order in which they see a write.
 struct AdmissionPlugins {
-    /// In their fixed order; the flags only choose among them.
+    /// The plugins in their fixed order; the flags only turn them on and off.
     private static let order = [
         "AlwaysAdmit", "NamespaceAutoProvision", "NamespaceLifecycle", "NamespaceExists",
         "LimitPodHardAntiAffinityTopology", "LimitRanger", "ServiceAccount", "NodeRestriction",
@@ -22,21 +22,22 @@ struct AdmissionPlugins {
         "MutatingAdmissionPolicy", "MutatingAdmissionWebhook", "ValidatingAdmissionPolicy",
         "ValidatingAdmissionWebhook", "ResourceQuota",
     ]
-    /// On by default, and only about kinds that Kubernetes 1.32 does not serve unless told to: there is nothing to do.
+    /// The plugins that have nothing to do: they admit everything, or concern kinds that Kubernetes 1.32 does not serve
+    /// by default.
     private static let idle: Set<String> = ["MutatingAdmissionPolicy", "AlwaysAdmit"]
 
     private var steps: [String: any AdmissionStep] = [:]
 
-    /// Says what a plugin does.
+    /// Registers the step that implements a plugin.
     mutating func add(_ name: String, _ step: any AdmissionStep) {
         assert(Self.order.contains(name), "the plugin has a place in the order")
         self.steps[name] = step
     }
 
-    /// The steps that see a write.
-    /// - Parameter system: what makes objects complete, whatever the flags say; it sees them once no plugin will
-    ///   change them any more.
-    /// - Throws: when a flag names a plugin that there is not.
+    /// Returns the chain of the enabled plugins.
+    /// - Parameter system: the steps that complete objects regardless of the flags; they run after all mutating
+    ///   plugins.
+    /// - Throws: if a flag names an unknown plugin.
     func chain(
         enabling: Set<String>,
         disabling: Set<String>,

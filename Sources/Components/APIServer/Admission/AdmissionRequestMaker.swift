@@ -60,7 +60,7 @@ enum AdmissionRequestMaker {
                 $0.fieldValidation = query["fieldValidation"] ?? ""
             }.underlying
         case .delete: return attributes.deletion.underlying
-        // What is asked for is the object itself.
+        // For a connection, the options are the object itself.
         case .connect: return nil
         }
     }

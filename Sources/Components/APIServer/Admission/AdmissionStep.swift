@@ -10,10 +10,10 @@ protocol AdmissionStep: Sendable {
     /// May refuse the write once nothing changes the object any more and the object is known to be valid.
     func validate(_ attributes: inout AdmissionAttributes) async throws
 
-    /// Gives back what was taken for a write that was not stored after all.
+    /// Releases what was allocated for a write that was not stored after all.
     func undo(_ attributes: AdmissionAttributes) async
 
-    /// The write is stored, or the object is gone: gives back what it held before and does not hold any more.
+    /// Releases what an object no longer holds, once the write is stored or the object is deleted.
     func settle(_ attributes: AdmissionAttributes) async
 }
 

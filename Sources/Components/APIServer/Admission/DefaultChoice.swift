@@ -2,7 +2,8 @@ internal import KubernetesAPI
 
 /// Chooses among objects that an annotation makes the default of their kind.
 enum DefaultChoice {
-    /// Of several the newest, so that an administrator can replace a default without a gap; of those the first by name.
+    /// Returns the name of the default object. The newest wins, so that an administrator can replace a default without
+    /// a gap; ties go to the first by name.
     static func name(among all: [MetaV1.ObjectMeta], marks: [String]) -> String? {
         let marked = all.filter { meta in marks.contains { meta.annotations[$0] == "true" } }
         return marked.min { left, right in

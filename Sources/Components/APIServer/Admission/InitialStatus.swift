@@ -1,7 +1,7 @@
 internal import KubernetesAPI
 internal import Wire
 
-/// Gives new objects what the server, and no client, says of them first.
+/// Sets the initial status of new objects, and similar fields that the server rather than the client decides.
 struct InitialStatus: AdmissionStep {
     func admit(_ attributes: inout AdmissionAttributes) async throws {
         guard attributes.operation == .create, attributes.subresource.isEmpty else { return }
@@ -30,7 +30,7 @@ struct InitialStatus: AdmissionStep {
         }
     }
 
-    /// The scheduler does not look at the pod before its gates are gone, so it would never say why it waits.
+    /// Records in a pod's status that it has scheduling gates. The scheduler ignores gated pods, so it never would.
     private static func noteGates(_ pod: inout CoreV1.Pod) {
         let created = pod.metadata.creationTimestamp
         pod.status.conditions.append(

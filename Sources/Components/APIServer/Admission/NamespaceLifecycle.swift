@@ -1,7 +1,7 @@
 internal import KubernetesAPI
 internal import Wire
 
-/// Keeps objects out of namespaces that do not exist or are going, and the namespaces that every cluster has in it.
+/// Rejects new objects in missing or terminating namespaces, and the deletion of the system namespaces.
 struct NamespaceLifecycle: AdmissionStep {
     private static let permanent: Set<String> = ["default", "kube-system", "kube-public"]
 

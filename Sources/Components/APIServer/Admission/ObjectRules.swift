@@ -10,10 +10,10 @@ enum ObjectRules {
         Defaults.apply(to: &object)
     }
 
-    /// - Throws: `Invalid` with all that is wrong with a new object.
+    /// Validates a new object. Throws `Invalid` with all errors.
     static func validateCreate(_ object: Message, _ call: ResourceCall, features: FeatureGates) throws {
         var errors = Validation.create(object, call.codec.definition, features: features)
-        // After what concerns the metadata, as the fields stand.
+        // These errors go after those of the metadata, in field order.
         let place = errors.firstIndex { !$0.field.description.hasPrefix("metadata") } ?? errors.endIndex
         errors.insert(contentsOf: SigningRequestContent.requestErrors(object), at: place)
         errors += Validation.versionErrors(object, from: nil, served: call.definition)
@@ -21,7 +21,7 @@ enum ObjectRules {
         try Self.refuse(object, of: call.codec.definition, for: errors)
     }
 
-    /// - Throws: `Invalid` with all that is wrong with a change.
+    /// Validates an update. Throws `Invalid` with all errors.
     static func validateUpdate(_ object: Message, from old: Message, _ call: ResourceCall, features: FeatureGates)
         throws
     {
@@ -44,7 +44,7 @@ enum ObjectRules {
         throw StatusError.invalid(kind, object.objectMeta.name, errors)
     }
 
-    /// Keeps one of owner references that are equal, and warns the client.
+    /// Removes duplicate owner references, and warns the client.
     static func deduplicateOwners(of object: inout Message, _ call: ResourceCall) {
         let owners = object.objectMeta.ownerReferences
         guard owners.count > 1 else { return }
@@ -71,7 +71,7 @@ enum ObjectRules {
         }
     }
 
-    /// Takes what an address of a custom resource does not write from the stored object.
+    /// Restores, from the stored object, the fields that this endpoint does not write, also for custom resources.
     static func reset(
         _ object: inout Message,
         from old: Message?,
@@ -103,7 +103,7 @@ enum ObjectRules {
         let sent = object.objectMeta
         object.objectMeta = old.objectMeta
         object.objectMeta.resourceVersion = sent.resourceVersion
-        // They tell what the update of the status changed.
+        // The managed fields record what the status update changed, so they are kept.
         object.objectMeta.managedFields = sent.managedFields
     }
 

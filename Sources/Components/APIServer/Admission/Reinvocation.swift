@@ -2,10 +2,10 @@ internal import Wire
 
 /// The reinvocation state: tracks the mutating webhooks to call again for a write.
 ///
-/// As in Kubernetes: a webhook that changes the object makes all steps run a second time, and in that the webhooks
-/// that want it (`reinvocationPolicy: IfNeeded`) are asked again which came before the change.
+/// As in Kubernetes, a webhook that changes the object makes all steps run a second time. That pass again calls the
+/// webhooks with `reinvocationPolicy: IfNeeded` that ran before the change.
 struct Reinvocation: Sendable {
-    /// The steps run for the second time.
+    /// True during the second pass.
     private(set) var isAgain = false
     /// True once a webhook has changed the object.
     private(set) var hasMutated = false
@@ -21,7 +21,8 @@ struct Reinvocation: Sendable {
         return true
     }
 
-    /// The webhooks' turn begins. What other steps have changed since the last one concerns all that were asked.
+    /// Starts the webhooks' turn. If other steps changed the object since the last turn, all become due for
+    /// reinvocation.
     mutating func webhooksBegin(with object: Message) {
         if self.isAgain, self.left != object { self.requireAll() }
     }

@@ -1,20 +1,21 @@
 internal import KubernetesAPI
 internal import Wire
 
-/// A request for a resource, with what its path and query name looked up.
+/// A request for a resource, resolved from its path and query.
 ///
-/// A class, as nearly everything that serves a request holds it: as a value of 900 bytes it filled their task frames.
+/// It is a class because nearly everything that serves a request holds it: as a 900-byte value it filled their task
+/// frames.
 final class ResourceCall: Sendable {
     /// The resource in the version that was asked for.
     let definition: ResourceDefinition
     /// The storage codec: the resource's encoding and location in the store.
     let codec: StorageCodec
     let request: ServerRequest
-    /// "" for cluster-scoped resources, and for collections over all namespaces.
+    /// The namespace; "" for cluster-scoped resources, and for collections over all namespaces.
     let namespace: String
-    /// "" for collections.
+    /// The object's name; "" for collections.
     let name: String
-    /// "" for the object itself.
+    /// The subresource; "" for the object itself.
     let subresource: String
 
     init(
@@ -33,10 +34,10 @@ final class ResourceCall: Sendable {
         self.subresource = subresource
     }
 
-    /// The same call for the object that a subresource is of.
+    /// This call, addressed to the parent object instead of its subresource.
     var withoutSubresource: ResourceCall { self.addressed(toNamespace: self.namespace, name: self.name) }
 
-    /// The same request for another object of the resource.
+    /// Returns this call, addressed to another object of the resource.
     func addressed(toNamespace namespace: String, name: String) -> ResourceCall {
         ResourceCall(
             definition: self.definition,
@@ -52,15 +53,15 @@ final class ResourceCall: Sendable {
     var query: QueryParameters { self.request.query }
     var user: User { self.request.user }
 
-    /// The resource in the version that is stored, which all rules work on.
+    /// The schema of the storage version, which all rules work on.
     var storedSchema: MessageSchema { self.codec.definition.schema }
 
-    /// Nothing is to be written.
+    /// True for a dry run, which writes nothing.
     func isDryRun() -> Bool {
         WriteQuery.isDryRun(self.query.dryRun)
     }
 
-    /// The object as the client asked to see it.
+    /// Converts an object to the version that the client asked for.
     func served(_ object: Message) -> Message {
         VersionConversion.convert(object, to: self.definition.schema)
     }
@@ -83,7 +84,7 @@ final class ResourceCall: Sendable {
         if named != namespace { object.objectMeta.namespace = namespace }
     }
 
-    /// The same for an object that the path names, which must bear that name.
+    /// Calls `placeInNamespace`, and also requires the object's name to match the path.
     func placeAtPath(_ object: inout Message) throws(StatusError) {
         try self.placeInNamespace(&object)
         let name = object.objectMeta.name

@@ -1,7 +1,7 @@
 internal import KubernetesAPI
 internal import Wire
 
-/// Nobody gives away rights that they do not have: neither by writing a role nor by binding one.
+/// Prevents privilege escalation: users cannot grant permissions they lack, either by writing or by binding a role.
 struct RoleEscalation: AdmissionStep {
     private static let group = "rbac.authorization.k8s.io"
 
@@ -27,7 +27,7 @@ struct RoleEscalation: AdmissionStep {
         }
     }
 
-    /// The garbage collector must be able to let go of what it does not understand.
+    /// True if an update changes only owner references and finalizers, which the garbage collector must be able to do.
     private static func changesOnlyOwnership(_ attributes: AdmissionAttributes) -> Bool {
         guard let old = attributes.old else { return false }
         var new = attributes.object

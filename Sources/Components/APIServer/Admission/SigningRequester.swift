@@ -2,8 +2,7 @@ internal import Core
 internal import KubernetesAPI
 internal import Wire
 
-/// Notes on a certificate signing request who made it, and when it was decided on; what clients say of that does not
-/// count.
+/// Records on a CSR who requested it and when it was decided, ignoring the values that clients send.
 struct SigningRequester: AdmissionStep {
     private static let decisions: Set<String> = ["Approved", "Denied"]
 
@@ -35,7 +34,7 @@ struct SigningRequester: AdmissionStep {
         }
     }
 
-    /// A signer does not change what was decided.
+    /// Restores the `Approved` and `Denied` conditions, which a signer may not change.
     private static func keepDecisions(
         _ conditions: inout [CertificatesV1.CertificateSigningRequestCondition],
         _ old: [CertificatesV1.CertificateSigningRequestCondition]

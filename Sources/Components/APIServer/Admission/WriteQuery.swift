@@ -14,7 +14,7 @@ enum WriteQuery {
 
     private static let kinds = ["POST": "CreateOptions", "PUT": "UpdateOptions", "PATCH": "PatchOptions"]
 
-    /// Refuses a create, update or patch whose query has options that there are not.
+    /// Rejects a create, update or patch whose query has invalid options.
     /// - Throws: `Invalid` naming the method's options.
     static func check(_ request: ServerRequest) throws {
         guard let kind = Self.kinds[request.method] else { return }
@@ -48,8 +48,8 @@ enum WriteQuery {
         return [.notSupported("dryRun", .raw(shown), ["All"])]
     }
 
-    /// A manager's name as a request gave it.
-    /// - Throws: `Invalid` naming the method's options, where it is too long or not printable.
+    /// Validates and returns the field manager name of a request.
+    /// - Throws: `Invalid` naming the method's options, if the name is too long or not printable.
     static func fieldManager(_ name: String, method: String) throws -> String {
         let errors = Self.fieldManagerErrors(name)
         guard errors.isEmpty else { throw Self.invalid(Self.kinds[method] ?? "PatchOptions", errors) }
@@ -73,7 +73,7 @@ enum WriteQuery {
         return errors
     }
 
-    /// The refusal of a request for its options.
+    /// Returns the `Invalid` error for a request's options.
     static func invalid(_ kind: String, _ errors: [FieldError]) -> StatusError {
         .invalid(GroupKind(group: "meta.k8s.io", kind: kind), "", errors)
     }

@@ -1,7 +1,7 @@
 internal import KubernetesAPI
 internal import Wire
 
-/// Tells clients, by `Warning` headers, of what they write and what will not do what it says.
+/// Sends `Warning` headers to clients that write something which will not work as it says.
 struct WriteWarnings: AdmissionStep {
     func validate(_ attributes: inout AdmissionAttributes) async throws {
         guard attributes.operation == .create || attributes.operation == .update else { return }

@@ -3,7 +3,7 @@ internal import Identity
 internal import Transport
 
 extension APIServer {
-    /// The admission plugins that the flags choose.
+    /// Builds the admission chain from the plugins that the flags enable.
     static func admission(
         _ configuration: Configuration,
         stored: StoredObjects,

@@ -3,7 +3,7 @@ internal import KubernetesAPI
 internal import Store
 
 extension APIServer {
-    /// The ranges that addresses and ports of services come from.
+    /// Builds the allocator of Services' cluster IPs and node ports from the configured ranges.
     static func allocation(
         _ configuration: Configuration,
         _ store: any KeyValueStore

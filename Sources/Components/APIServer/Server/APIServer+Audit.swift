@@ -8,14 +8,14 @@ extension APIServer {
         package var policy: String
         /// Path of the audit log, one event per line; "-" for standard output.
         package var path: String
-        /// Bytes beyond which the file is put aside; 0: never.
+        /// The size in bytes beyond which the log file is rotated; 0 turns rotation off.
         package var sizeBytesMax = 100 << 20
         /// Maximum number of rotated log files to keep; 0: all.
         package var backupsMax = 0
         /// Maximum age of rotated log files in days; 0: no limit.
         package var ageDaysMax = 0
 
-        /// A policy and a place, and defaults for the rest.
+        /// Creates the settings for a policy and a log path, with defaults for the rest.
         package init(policy: String, path: String) {
             self.policy = policy
             self.path = path

@@ -4,30 +4,30 @@ package import KubernetesAPI
 package import Transport
 
 extension APIServer {
-    /// A client certificate by which other servers know that it is this one that speaks for users.
+    /// The client certificate that identifies this server as a front proxy to aggregated API servers.
     package struct ProxyIdentity: Hashable, Sendable {
         let certificate: RenewableCertificate
 
-        /// A certificate that is renewed while the server runs.
+        /// Creates an identity from a certificate that is renewed while the server runs.
         package init(_ certificate: RenewableCertificate) {
             self.certificate = certificate
         }
 
-        /// A certificate, leaf first, with its key; PEM.
+        /// Creates an identity from a certificate chain, leaf first, and its key, both as PEM.
         package init(certificatePEM: String, privateKeyPEM: String) {
             self.init(RenewableCertificate(chainPEM: certificatePEM, privateKeyPEM: privateKeyPEM))
         }
     }
 
-    /// Files that are read anew as they change. What they said at the start stands in the configuration.
+    /// The paths of the files that are reloaded when they change. The configuration holds their initial contents.
     package struct Files: Hashable, Sendable {
-        /// The authorities of clients, PEM: `tls.clientCAPEM`.
+        /// The client CA bundle (PEM), which replaces `tls.clientCAPEM`.
         package var clientAuthority: String?
-        /// The authorities of a proxy that names users, PEM: `proxyAuthentication.authorityPEM`.
+        /// The front proxy's CA bundle (PEM), which replaces `proxyAuthentication.authorityPEM`.
         package var proxyAuthority: String?
-        /// Of kind AuthenticationConfiguration: `openIDIssuers`.
+        /// The AuthenticationConfiguration file, which replaces `openIDIssuers`.
         package var authentication: String?
-        /// Of kind AuthorizationConfiguration: `authorizationModes` and `authorizationWebhooks`.
+        /// The AuthorizationConfiguration file, which replaces `authorizationModes` and `authorizationWebhooks`.
         package var authorization: String?
     }
 
@@ -35,47 +35,47 @@ extension APIServer {
     package struct Configuration: Sendable {
         private static let defaultLimits: HTTPLimits = {
             var limits = HTTPLimits()
-            // kube-apiserver's, where `--http2-max-streams-per-connection` says nothing.
+            // This is kube-apiserver's default for `--http2-max-streams-per-connection`.
             limits.concurrentStreamsMax = 100
             return limits
         }()
 
         /// Listen addresses; by default port 6443 on all addresses.
         package var addresses: [HTTPEndpoint] = [.tcp(host: "0.0.0.0", port: 6443)]
-        /// The server's certificate and the authorities of its clients.
+        /// The server's certificate and the client CA bundle.
         package var tls: TLSServerConfiguration
         /// The files from which parts of this configuration are reloaded.
         package var files = Files()
-        /// The bounds put on clients.
+        /// The HTTP limits that apply to clients.
         package var limits = Self.defaultLimits
-        /// Signs and verifies the tokens of service accounts; nil: there are none.
+        /// The key that signs and verifies service account tokens; nil turns them off.
         package var serviceAccountKey: ServiceAccountKey?
         /// Issuers (`iss`) of service account tokens: new tokens carry the first, and all are accepted. They are also
         /// the default audiences.
         package var serviceAccountIssuers = ["https://kubernetes.default.svc.cluster.local"]
         /// The advertised JWKS URI for verifying service account tokens; nil: at the issuer.
         package var serviceAccountKeysURL: String?
-        /// The addresses that services get, as one CIDR per IP family; the first is the default family's.
+        /// The ranges of cluster IPs, as one CIDR per IP family; the first is the default family's.
         package var serviceCIDRs = ["10.96.0.0/12"]
-        /// The numbers that ports of services get on every node.
+        /// The node port range.
         package var serviceNodePorts = 30_000...32_767
-        /// The address under which the server itself is announced as the service `kubernetes`; nil: not announced.
+        /// The address that the server publishes as an endpoint of the Service `kubernetes`; nil publishes none.
         package var advertiseAddress: String?
-        /// With what the server shows itself to kubelets, for logs.
+        /// The TLS client configuration for connections to kubelets, as for logs.
         package var kubeletClient: TLSClientConfiguration?
         /// Authorization modes, by Kubernetes' names, in the order in which they are consulted.
         package var authorizationModes = ["Node", "RBAC"]
-        /// The servers that the mode Webhook asks, one each time that it is there.
+        /// The authorization webhooks, one for each `Webhook` entry in `authorizationModes`.
         package var authorizationWebhooks: [AuthorizationWebhook] = []
-        /// The kubeconfig of a server that knows users by bearer tokens.
+        /// The kubeconfig of the token authentication webhook.
         package var tokenWebhook: String?
-        /// Tokens that never change.
+        /// The bearer tokens of the static token file.
         package var staticTokens: StaticTokens?
-        /// Machines that join may show the tokens of secrets in `kube-system`.
+        /// True if joining machines may authenticate with bootstrap tokens, which are Secrets in `kube-system`.
         package var takesBootstrapTokens = false
-        /// Identity providers.
+        /// The OpenID Connect providers whose tokens are accepted.
         package var openIDIssuers: [OpenIDIssuer] = []
-        /// A proxy whose word about users is taken.
+        /// The front proxy that is trusted to identify users.
         package var proxyAuthentication: ProxyAuthentication?
         /// The proxy client certificate presented to aggregated API servers; nil: none.
         package var proxyIdentity: ProxyIdentity?
@@ -85,19 +85,19 @@ extension APIServer {
         package var audiences: [String] = []
         /// Paths that allow anonymous requests; nil: all paths.
         package var anonymousPaths: Set<String>? = ["/healthz", "/livez", "/readyz", "/version", "/version/"]
-        /// Admission plugins that run beside those that run anyway, by Kubernetes' names.
+        /// The admission plugins to enable in addition to the default ones, by their Kubernetes names.
         package var enabledAdmissionPlugins: Set<String> = []
         /// Admission plugins that do not run.
         package var disabledAdmissionPlugins: Set<String> = []
         /// Configuration of the admission plugins.
         package var admission = AdmissionConfiguration()
-        /// A file of kind EncryptionConfiguration that says what the store keeps encrypted, and how; nil: nothing.
+        /// The path of the EncryptionConfiguration file; nil turns encryption at rest off.
         package var encryptionProviderConfig: String?
         /// Request timeout; watches and streams are exempt.
         package var requestTimeout = Duration.seconds(60)
-        /// Reads and writes that run at a time; together the seats that priority levels share.
+        /// The limit of concurrent reads. Added to the limit of writes, it gives the seats that priority levels share.
         package var requestsInflightMax = 400
-        /// The part of writes.
+        /// The limit of concurrent writes.
         package var mutatingRequestsInflightMax = 200
         /// Shutdown delay: the server keeps serving this long after being told to stop, with `/readyz` failing.
         package var shutdownDelay = Duration.zero
@@ -109,7 +109,7 @@ extension APIServer {
         package var sharesStore = true
         /// Says whether this server should stay out of the Service `kubernetes` now, provided that others are in it.
         package var shouldWithdraw: @Sendable () -> Bool = { false }
-        /// The components that run on this node, by name, each with why it is not well.
+        /// Returns the components that run on this node, each with its name and its health failure, if any.
         package var componentHealth: @Sendable () -> [(name: String, failure: String?)] = { [] }
         /// Interval at which the server's bootstrap objects are reconciled with the store.
         package var ownObjectsInterval = Duration.seconds(10)
@@ -123,7 +123,7 @@ extension APIServer {
         /// The implicit audiences of tokens that name none.
         var ownAudiences: [String] { self.audiences.isEmpty ? self.serviceAccountIssuers : self.audiences }
 
-        /// A server with a certificate, and defaults for the rest.
+        /// Creates a configuration with these TLS settings, and defaults for the rest.
         package init(tls: TLSServerConfiguration) {
             self.tls = tls
         }

@@ -2,7 +2,7 @@ internal import Core
 internal import Transport
 
 extension APIServer {
-    /// Reads the files of the configuration anew as they change.
+    /// Adds tasks to the group that reload the configuration's files when they change.
     func follow(_ files: ReloadedFiles, in group: inout ThrowingTaskGroup<Void, any Error>) {
         func follow(_ file: ReloadedFile?, _ use: @escaping @Sendable (String) async throws -> Void) {
             guard let file else { return }
@@ -26,14 +26,14 @@ extension APIServer {
         try await self.useTLS { $0.tls.clientCAPEM = pem }
     }
 
-    /// No proxy that only another authority vouches for is believed from now on.
+    /// Replaces the front proxy's CA bundle. Proxies with certificates from any other CA are no longer trusted.
     private func use(proxyAuthoritiesPEM pem: String) async throws {
         try ConfigurationError.wrapping { try self.access.use(proxyAuthoritiesPEM: pem) }
         try await self.useTLS { $0.proxyAuthentication?.authorityPEM = pem }
     }
 
     private func useTLS(_ change: (inout Configuration) -> Void) async throws {
-        // Under the lock, so that of two files that change at once neither goes without the other.
+        // This runs under the lock, so that neither change is lost when two files change at once.
         try self.current.change { current in
             var configuration = current
             change(&configuration)
@@ -54,7 +54,8 @@ extension APIServer {
 }
 
 extension APIServer.Configuration {
-    /// Clients choose their certificates by the authorities that the server names: a proxy's is one of them.
+    /// The TLS settings with the front proxy's CA added, because clients choose a certificate by the CAs the server
+    /// names.
     var serverTLS: TLSServerConfiguration {
         var tls = self.tls
         if let authority = self.proxyAuthentication?.authorityPEM {

@@ -12,7 +12,7 @@ package final class APIServer: Sendable {
     package static let keys = ResourceKeys.all
 
     let configuration: Configuration
-    /// The configuration as its files say it by now.
+    /// The current configuration, including reloaded files.
     let current: Replaceable<Configuration>
     let service: ResourceService
     private let definitions: CustomResourceDefinitions?
@@ -204,7 +204,7 @@ package final class APIServer: Sendable {
         )
     }
 
-    /// Starts listening; returns where. Requests are answered once `run()` runs.
+    /// Starts listening, and returns the bound addresses. Requests are answered once `run()` runs.
     @discardableResult
     package func bind() async throws -> [HTTPEndpoint] {
         try await self.server.bind()
@@ -213,10 +213,10 @@ package final class APIServer: Sendable {
     /// The bound listen addresses; empty before `bind()`.
     package var boundAddresses: [HTTPEndpoint] { self.server.boundAddresses }
 
-    /// Serves until the task is cancelled: then `/readyz` fails; after `shutdownDelay` no more connections are taken,
-    /// watches end, and the requests in flight are answered. Only then ends what they rest on.
+    /// Serves until the task is cancelled, and then shuts down in order: `/readyz` fails; after `shutdownDelay` no more
+    /// connections are accepted, watches end, and requests in flight are answered. The background tasks stop last.
     package func run() async throws {
-        // The bridge from cancellation, which would end everything at once, to an end in that order.
+        // An unstructured task turns cancellation, which would end everything at once, into that orderly shutdown.
         let serving = Task { try await self.serve() }
         try await withTaskCancellationHandler {
             try await serving.value
@@ -241,8 +241,8 @@ package final class APIServer: Sendable {
             let addresses = try await self.server.bind()
             let bootstrap = self.bootstrap(port: addresses.lazy.compactMap(\.port).first ?? 0)
             try await StoreError.retrying(clock: self.service.clock, logger: self.logger) { try await bootstrap.run() }
-            // What follows the store begins after the bootstrap, so that whatever was there at the start, and all that
-            // the bootstrap has made, is known before the first request is decided on.
+            // The caches start after the bootstrap, so that all existing and bootstrapped objects are known before the
+            // first request is decided on.
             group.addPart("access control") { await self.access.run() }
             self.follow(self.files, in: &group)
             if let webhooks = self.webhooks { group.addPart("admission webhooks") { await webhooks.run() } }
@@ -258,12 +258,12 @@ package final class APIServer: Sendable {
             try await StoreError.retrying(clock: self.service.clock, logger: self.logger) {
                 try await self.aggregator?.announceBuiltIn()
             }
-            // What is announced for custom resources goes by those that are known by now.
+            // The APIServices of custom resources depend on the CRDs, which are known by now.
             if let aggregator = self.aggregator { group.addPart("aggregation") { await aggregator.run() } }
             try await self.aggregator?.waitUntilFilled()
             self.gate.open()
             group.addPart("bootstrap controller") {
-                // What these say of themselves holds up no start. If it fails, it is made up for in a moment.
+                // The status of these objects must not block the start. A failure is retried in a moment.
                 try? await FlowObjects(service: self.service).keep()
                 await bootstrap.keep(self.keptSteps, logger: self.logger)
             }
@@ -296,8 +296,8 @@ package final class APIServer: Sendable {
         }
     }
 
-    /// The objects of the server's own of which there are many: they are looked at only after a change to their like,
-    /// and only where something goes by them.
+    /// The steps that reconcile the numerous bootstrap objects. Each runs only after a change to objects of its kind,
+    /// and only if the server uses them.
     private var keptSteps: [ClusterBootstrap.Step] {
         var steps: [ClusterBootstrap.Step] = []
         if let roles = self.access.roles {
@@ -345,7 +345,7 @@ package final class APIServer: Sendable {
 }
 
 extension APIServer {
-    /// The advertised address, where other machines can reach it: Endpoints hold no other.
+    /// The advertise address if other machines can reach it, as Endpoints require; otherwise nil.
     private var announcedAddress: String? {
         guard let address = self.configuration.advertiseAddress else { return nil }
         guard let ip = IPAddress(address), ip.isGlobalUnicast, ip.family == self.allocation.pools[0].range.family else {

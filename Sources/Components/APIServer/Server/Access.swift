@@ -57,23 +57,23 @@ struct Access: Sendable {
         )
     }
 
-    /// Believes these authorities of clients from now on, on connections that are open, too.
+    /// Replaces the client CA bundle, also for connections that are already open.
     func use(clientAuthoritiesPEM pem: String) throws {
         self.authenticator.certificates?.replace(by: try ClientCertificateVerifier(authoritiesPEM: pem))
     }
 
-    /// Believes a proxy that one of these authorities vouches for from now on.
+    /// Replaces the front proxy's CA bundle.
     func use(proxyAuthoritiesPEM pem: String) throws {
         self.authenticator.proxy?.authorities.replace(by: try ClientCertificateVerifier(authoritiesPEM: pem))
     }
 
-    /// Takes the tokens of these identity providers from now on.
+    /// Replaces the OpenID Connect providers with those of the file.
     func use(_ file: AuthenticationConfiguration) async throws {
         try await self.issuers.replace(by: file.issuers)
     }
 
-    /// Asks these authorizers from now on. As in Kubernetes those that are no webhooks can not be taken away, nor added
-    /// while the server runs.
+    /// Replaces the authorizer chain. As in Kubernetes, authorizers other than webhooks cannot be removed, and Node and
+    /// RBAC cannot be added, while the server runs.
     func use(_ file: AuthorizationConfiguration) throws {
         let (old, new) = (Set(self.modes), Set(file.modes))
         let missing = old.subtracting(new).subtracting(["Webhook"]).sorted()
@@ -94,7 +94,7 @@ struct Access: Sendable {
         self.authorizer.chain.replace(by: chain)
     }
 
-    /// Keeps up with what decisions need until the task is cancelled.
+    /// Keeps the authorizers' caches up to date until the task is cancelled.
     func run() async {
         await withDiscardingTaskGroup { group in
             if let roles { group.addTask { await roles.run() } }
@@ -102,9 +102,9 @@ struct Access: Sendable {
         }
     }
 
-    /// Returns once decisions rest on all that was there when `run()` began.
+    /// Returns once the authorizers know all objects that existed when `run()` began.
     func waitUntilFilled() async throws {
-        // Who asks for a pod's node is answered from the store where the index does not know it yet.
+        // The Node authorizer need not be waited for: it reads the store for pods that its index lacks.
         if self.usesRoles { try await self.roles?.waitUntilFilled() }
     }
 

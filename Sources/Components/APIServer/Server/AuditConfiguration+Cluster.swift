@@ -9,9 +9,9 @@ extension APIServer.AuditConfiguration {
         return configuration
     }
 
-    /// Leaves out what a cluster asks itself all day: reads and heartbeats of its own components, events, and probes of
-    /// the server's health. There is what users and their programs do, who asks for secrets or tokens, nodes included,
-    /// and all that was refused for want of a name.
+    /// The default policy. It omits the cluster's routine traffic: reads and heartbeats of its own components, events,
+    /// and health probes. It logs what users and their programs do, all requests for secrets or tokens, including those
+    /// of nodes, and all requests that failed authentication.
     private static let clusterPolicy = """
         apiVersion: audit.k8s.io/v1
         kind: Policy

@@ -3,20 +3,20 @@ internal import Crypto
 internal import Glibc
 internal import Transport
 
-/// The files of the configuration that are read anew as they change.
+/// The configuration files that are reloaded when they change.
 struct ReloadedFiles: Sendable {
     var clientAuthority: ReloadedFile?
     var proxyAuthority: ReloadedFile?
     var authentication: ReloadedFile?
     var authorization: ReloadedFile?
-    /// Followed by the encryption itself.
+    /// The EncryptionConfiguration file, which `EncryptionAtRest` reloads itself.
     var encryption: ReloadedFile?
 
     /// - Throws: when one of the files can not be read.
     init(_ configuration: APIServer.Configuration, encryption: ReloadedFile?) throws {
         self.encryption = encryption
         let clock = configuration.clock
-        // What was read of a file before is what the server began with.
+        // If a file was read earlier, that text is what the server started with.
         func follow(_ path: String?, _ text: String? = nil) throws -> ReloadedFile? {
             try path.map { ReloadedFile(path: $0, text: try text ?? ReloadedFile.read($0), clock: clock) }
         }
@@ -58,7 +58,7 @@ struct ReloadedFiles: Sendable {
     }
 }
 
-/// By what a server is told from others in metrics: made of the host's name, as kube-apiserver makes it.
+/// The server's identity in metrics, derived from the host name as kube-apiserver does.
 enum ServerIdentity {
     private static let alphabet = Array("abcdefghijklmnopqrstuvwxyz234567")
 
@@ -71,7 +71,7 @@ enum ServerIdentity {
         return "apiserver-" + Self.base32(Array(SHA256.hash(data: bytes)).prefix(16))
     }
 
-    /// RFC 4648 §6, without padding.
+    /// Encodes bytes as Base32 (RFC 4648 §6), without padding.
     private static func base32(_ bytes: some Sequence<UInt8>) -> String {
         var text = ""
         var (bits, count) = (0, 0)

@@ -5,7 +5,8 @@ internal import KubernetesAPI
 package import KubernetesClient
 internal import Wire
 
-/// Tells in the status of a policy what in its expressions does not fit the kinds that it is about.
+/// Type-checks a ValidatingAdmissionPolicy's expressions against the kinds it matches, and reports warnings in its
+/// status.
 package struct AdmissionPolicyStatusController: Controller {
     package static let name = "validatingadmissionpolicy-status-controller"
 

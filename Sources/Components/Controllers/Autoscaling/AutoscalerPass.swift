@@ -4,7 +4,7 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Wire
 
-/// One look at a HorizontalPodAutoscaler: the size to go to, and the conditions and events that say why. Pure.
+/// One reconciliation of a HorizontalPodAutoscaler: the desired size, with its conditions and events. Pure.
 struct AutoscalerPass: Sendable {
     let autoscaler: AutoscalingV2.HorizontalPodAutoscaler
     let now: Instant
@@ -23,7 +23,7 @@ struct AutoscalerPass: Sendable {
         self.now = now
     }
 
-    /// The pass once the target's scale is known.
+    /// Returns the pass with the target's scale filled in.
     func reading(_ scale: AutoscalingV1.Scale, in resource: GroupVersionResource) -> AutoscalerPass {
         var pass = self
         (pass.scale, pass.resource, pass.status.currentReplicas) = (scale, resource, scale.spec.replicas)
@@ -36,7 +36,8 @@ struct AutoscalerPass: Sendable {
         return pass
     }
 
-    /// The finished pass where no metric matters: the target is switched off, too small or too large.
+    /// Returns the finished pass if the target is scaled to zero or outside the replica range, so that no metric
+    /// matters.
     func outsideOfRange() -> AutoscalerPass? {
         let (least, most) = (Int(self.autoscaler.spec.minReplicas ?? 1), Int(self.autoscaler.spec.maxReplicas))
         var pass = self
@@ -59,7 +60,8 @@ struct AutoscalerPass: Sendable {
         return pass
     }
 
-    /// The largest of the metrics' proposals; nil if none has one, or if one that has none might speak against fewer.
+    /// Returns the largest proposal of the metrics; nil if there is none, or if a failed metric might forbid scaling
+    /// down.
     mutating func weigh(_ answers: [(MetricQuery, Inquiry.Answer)], by calculator: ReplicaCalculator) -> MetricQuery
         .Proposal?
     {
@@ -101,7 +103,7 @@ struct AutoscalerPass: Sendable {
         return largest
     }
 
-    /// Takes over what stabilization and limits have left of a proposal.
+    /// Applies a proposal after stabilization and limits, and sets the conditions that explain it.
     mutating func follow(_ outcome: ScaleHistory.Outcome, of proposal: MetricQuery.Proposal) {
         let limit = outcome.limit ?? .withinRange
         self.set("AbleToScale", to: true, reason: outcome.stabilization.reason, outcome.stabilization.message)

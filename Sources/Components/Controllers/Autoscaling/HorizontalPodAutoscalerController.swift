@@ -13,7 +13,7 @@ package final class HorizontalPodAutoscalerController: Controller {
     /// `--horizontal-pod-autoscaler-sync-period`.
     static let period = Duration.seconds(15)
 
-    /// The things remembered of one autoscaler.
+    /// The state kept for one autoscaler.
     struct Memory: Sendable {
         var history: ScaleHistory
         var selector: LabelSelector?
@@ -27,7 +27,7 @@ package final class HorizontalPodAutoscalerController: Controller {
     package var watches: [Watch<ObjectKey>] {
         [
             Watch(AutoscalingV2.HorizontalPodAutoscaler.resource) { change, _ in
-                // Its own status is no reason to look again before the period is over.
+                // A change of only the status triggers no reconciliation before the period is over.
                 let specs = [change.old, change.new].map {
                     $0.map { AutoscalingV2.HorizontalPodAutoscaler(underlying: $0).spec }
                 }

@@ -12,7 +12,7 @@ struct MetricQuery: Sendable {
     /// A metric's recommendation.
     struct Proposal: Sendable {
         var replicas: Int
-        /// The metric in messages.
+        /// The metric's name in messages.
         var name: String
         var status: AutoscalingV2.MetricStatus
     }
@@ -24,10 +24,10 @@ struct MetricQuery: Sendable {
     /// The resource of the object that an Object metric describes; nil if there is no such kind.
     let described: GroupVersionResource?
 
-    /// The reason of the events and conditions that say it has failed.
+    /// The reason used in events and conditions when the metric fails.
     var failureReason: String { "FailedGet\(self.metric.type)Metric" }
 
-    /// The words before its cause in the summary of failures.
+    /// The text that precedes the cause in the summary of failures.
     var failureContext: String {
         if let name = self.metric.external?.metric.name {
             return "failed to get \(name) external metric value: failed to get external metric \(name)"
@@ -52,7 +52,7 @@ struct MetricQuery: Sendable {
             resources.query = [("labelSelector", self.selector)]
             return resources
         }
-        // Adapters must serve v1beta1, and may serve no other.
+        // Adapters must serve v1beta1, and need not serve any other version.
         var custom = request("custom.metrics.k8s.io", resource: self.described.map { "\($0.groupResource)" } ?? "pods")
         (custom.name, custom.subresource) = (
             self.metric.object?.describedObject.name ?? "*", PercentEncoding.encode(identifier.name)
@@ -107,7 +107,7 @@ struct MetricQuery: Sendable {
         return try self.proposal(ofWhole: answer, by: calculator, running: running)
     }
 
-    /// For Object and External metrics.
+    /// Computes the proposal of an Object or External metric.
     private func proposal(ofWhole answer: Inquiry.Answer, by calculator: ReplicaCalculator, running: Int) throws
         -> Proposal
     {
@@ -163,7 +163,7 @@ struct MetricQuery: Sendable {
         return (found.replicas, current, percent == nil ? "" : " utilization (percentage of request)")
     }
 
-    /// The usage of the pods in a PodMetricsList; one of which a container says nothing has none.
+    /// Returns the usage of the pods in a PodMetricsList, omitting pods with a container that reports none.
     private static func samples(_ items: [JSONValue], of resource: String, container: String?) -> [String:
         ReplicaCalculator.Sample]
     {
@@ -201,7 +201,7 @@ struct MetricQuery: Sendable {
 
     private func items(_ answer: Inquiry.Answer, of api: String) throws -> [JSONValue] {
         let list = try Self.wrapping("unable to fetch metrics from \(api) metrics API") {
-            // Of an API group that nobody serves, the server says no more than this.
+            // The server answers with only this text for an API group that is not served.
             guard case .failure(let error) = answer, "\(error)".hasPrefix("404 page not found") else {
                 return try answer.get()
             }

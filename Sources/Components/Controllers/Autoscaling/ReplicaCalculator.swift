@@ -12,7 +12,7 @@ struct ReplicaCalculator: Sendable {
         var since: Instant?
     }
 
-    /// The reason why a metric says nothing.
+    /// The reason why a metric yields no recommendation.
     struct Failure: Error, CustomStringConvertible {
         let description: String
 
@@ -32,7 +32,7 @@ struct ReplicaCalculator: Sendable {
     let pods: [CoreV1.Pod]
     let now: Instant
 
-    /// For a metric that each pod has.
+    /// Computes the replica count for a per-pod metric.
     /// - Parameter requests: each pod's request, of which `target` is a percentage; nil if it is a plain average.
     /// - Returns: the replicas, and the present average of the pods that count, also in the unit of `target`.
     func replicas(
@@ -57,7 +57,7 @@ struct ReplicaCalculator: Sendable {
         }
         func usage(_ values: [String: Double]) -> Double {
             let base = values.keys.map { name in requests.map { $0[name, default: 0] / 100 } ?? 1 }.reduce(0, +)
-            // Whole percent, or thousandths; the addend keeps what is exactly whole from rounding to below it.
+            // The unit is whole percent or thousandths. The epsilon keeps an exact integer from being rounded down.
             return (values.values.reduce(0, +) / base + 1e-9).rounded(.down)
         }
         let (found, count) = (usage(values), Double(values.count))
@@ -65,7 +65,7 @@ struct ReplicaCalculator: Sendable {
         guard !missing.isEmpty || (!unready.isEmpty && ratio > 1) else {
             return (self.scaled(by: ratio, count: count), average, found)
         }
-        // Pods that say nothing are taken to be idle on the way up, and fully used on the way down.
+        // Pods without a value count as idle when scaling up, and as fully used when scaling down.
         if ratio > 1 { for name in missing + unready { values[name] = 0 } }
         if ratio < 1 {
             for name in missing {
@@ -78,7 +78,7 @@ struct ReplicaCalculator: Sendable {
         return (turns ? self.current : replicas, average, found)
     }
 
-    /// For a metric of the whole workload, whose target is a value.
+    /// Computes the replica count for a metric of the whole workload, whose target is a total value.
     func replicas(for total: Double, target: Double) throws(Failure) -> Int {
         guard self.current > 0 else { return Int(replicas: (total / target).rounded(.up)) }
         guard !self.pods.isEmpty || abs(1 - total / target) <= Self.tolerance else {
@@ -90,7 +90,7 @@ struct ReplicaCalculator: Sendable {
         return self.scaled(by: total / target, count: Double(ready))
     }
 
-    /// For a metric of the whole workload, whose target is a value for each of the `running` replicas.
+    /// Computes the replica count for a metric of the whole workload, whose target is a value per running replica.
     func replicas(for total: Double, targetPerPod target: Double, running: Int) -> Int {
         abs(1 - total / (target * Double(running))) <= Self.tolerance
             ? running : Int(replicas: (total / target).rounded(.up))
@@ -114,12 +114,12 @@ struct ReplicaCalculator: Sendable {
     }
 
     private func scaled(by ratio: Double, count: Double) -> Int {
-        // A request of nothing makes the ratio infinite, or no number.
+        // A request of zero makes the ratio infinite or NaN.
         guard ratio.isFinite, abs(1 - ratio) > Self.tolerance else { return self.current }
         return Int(replicas: (ratio * count).rounded(.up))
     }
 
-    /// True if a pod's CPU time is that of its start, and no sign of load.
+    /// True if a pod's CPU usage reflects its startup rather than load.
     private func isStarting(_ pod: CoreV1.Pod, measuredSince since: Instant) -> Bool {
         guard let ready = pod.condition("Ready"), let start = pod.status.startTime?.instant else { return true }
         let transition = ready.lastTransitionTime.instant

@@ -13,9 +13,9 @@ struct ScaleHistory: Sendable {
     /// A recommendation after stabilization and limits.
     struct Outcome: Hashable, Sendable {
         var replicas: Int
-        /// For the condition AbleToScale.
+        /// The reason and message of the AbleToScale condition.
         var stabilization: Verdict
-        /// For the condition ScalingLimited; nil within the limits.
+        /// The reason and message of the ScalingLimited condition; nil if no limit applies.
         var limit: Verdict?
     }
 
@@ -27,7 +27,7 @@ struct ScaleHistory: Sendable {
     private var recommendations: [(at: Instant, replicas: Int)] = []
     private var changes: [(at: Instant, replicas: Int)] = []
 
-    /// The size that is found counts as recommended, so that a restart of the controller scales nothing down.
+    /// The current size counts as a recommendation, so that a restart of the controller scales nothing down.
     init(replicas: Int, now: Instant) { self.recommendations = [(now, replicas)] }
 
     mutating func didRescale(by replicas: Int, now: Instant) { self.changes.append((now, replicas)) }
@@ -39,7 +39,7 @@ struct ScaleHistory: Sendable {
         spec: AutoscalingV2.HorizontalPodAutoscalerSpec,
         now: Instant
     ) -> Outcome {
-        // What lies ahead was noted before the clock was set back.
+        // Entries in the future were recorded before the clock was set back.
         self.recommendations.removeAll { $0.at > now || now - $0.at > Self.ageMax }
         self.changes.removeAll { $0.at > now || now - $0.at > Self.ageMax }
         self.recommendations.append((now, recommended))

@@ -5,11 +5,11 @@ internal import KubernetesAPI
 package import KubernetesClient
 internal import Wire
 
-/// Approves the requests of kubelets for the client certificate by which they join, and by which they go on.
+/// Approves kubelets' CSRs for client certificates, both to join and to renew.
 ///
-/// The server is asked whether the requester may: create `certificatesigningrequests/nodeclient`, or for its own
-/// certificate `selfnodeclient`. Unlike in Kubernetes, `nodeclient` only gives a name that is free: a request is denied
-/// if a Node has the name, or if it was given to another machine that has yet to register.
+/// The API server is asked whether the requester may create `certificatesigningrequests/nodeclient`, or
+/// `selfnodeclient` for its own certificate. Unlike in Kubernetes, `nodeclient` only grants an unused name: a request
+/// is denied if a Node has the name, or if it was granted to another machine that has yet to register.
 ///
 /// The work key is the node's name, so that two requests for one name are never decided at the same time.
 package struct CertificateApprovalController: Controller {

@@ -4,7 +4,7 @@ internal import KubernetesAPI
 package import KubernetesClient
 internal import Wire
 
-/// Deletes requests that are over: an hour after they were approved, denied or failed, a day if nothing came of them.
+/// Deletes old CSRs: an hour after they were approved, denied or failed, or after a day if they are still pending.
 package struct CertificateCleaner: Controller {
     package static let name = "csrcleaner-controller"
     static let doneAge = Duration.seconds(3600)

@@ -5,7 +5,7 @@ internal import KubernetesAPI
 package import KubernetesClient
 internal import Wire
 
-/// Signs approved requests for the signers of Kubernetes, with the cluster's own authority.
+/// Signs approved CSRs for Kubernetes' built-in signers with the cluster's CA.
 package struct CertificateSigningController: Controller {
     package static let name = "csrsigning-controller"
     private static let signers: Set<String> = [
@@ -15,7 +15,7 @@ package struct CertificateSigningController: Controller {
     private let authority: CertificateAuthority
     private let validity: Duration
 
-    /// - Parameter validity: how long certificates hold when the request asks for nothing shorter.
+    /// - Parameter validity: how long certificates are valid, unless the request asks for less.
     package init(authority: CertificateAuthority, validity: Duration = .seconds(365 * 86_400)) {
         self.authority = authority
         self.validity = validity
@@ -31,7 +31,7 @@ package struct CertificateSigningController: Controller {
         do {
             let asked = try CertificateRequest(pem: String(decoding: request.spec.request, as: UTF8.self))
             if let fault = SignerRules.fault(asked, request.spec) {
-                // What a signer of old does not like, it leaves lying.
+                // An invalid request for the legacy signer is ignored rather than marked as failed.
                 guard request.spec.signerName != SignerRules.legacy else { return Reconciliation() }
                 signed.add("Failed", reason: "SignerValidationFailure", fault, now: now)
             } else {

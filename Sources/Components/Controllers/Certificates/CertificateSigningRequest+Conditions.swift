@@ -3,7 +3,7 @@ internal import KubernetesAPI
 internal import Wire
 
 extension CertificatesV1.CertificateSigningRequest {
-    /// Somebody has approved it, and nobody has denied it.
+    /// True if the CSR is approved and not denied.
     var isApproved: Bool { self.has("Approved") && !self.has("Denied") }
     var isDenied: Bool { self.has("Denied") }
     var isFailed: Bool { self.has("Failed") }

@@ -17,7 +17,7 @@ package struct ReservedNames: Sendable {
         self.pool = pool
     }
 
-    /// The one spelling of a DNS name or an IP address, of all that a TLS client takes to be the same.
+    /// Returns the canonical spelling of a DNS name or IP address, among those that a TLS client treats as equal.
     static func canonical(_ text: String) -> String {
         IPAddress(text)?.description ?? String(text.lowercased().dropLast(text.hasSuffix(".") ? 1 : 0))
     }

@@ -6,7 +6,7 @@ internal import KubernetesAPI
 package import KubernetesClient
 internal import Wire
 
-/// Publishes the API server's certificate authority as the one ClusterTrustBundle of its signer (KEP-3257).
+/// Publishes the API server's CA as the one ClusterTrustBundle of its signer (KEP-3257).
 package struct TrustBundlePublisher: Controller {
     private typealias Bundle = CertificatesV1alpha1.ClusterTrustBundle
 
@@ -18,7 +18,7 @@ package struct TrustBundlePublisher: Controller {
     /// Makes the controller that publishes these certificates.
     package init(rootCAPEM: String) {
         self.wanted = Bundle {
-            // Another authority gets another name, so that a watcher never sees one bundle flip between two.
+            // A new CA gets a new name, so that a watcher never sees one bundle flip between two CAs.
             $0.metadata.name = Bundle.namePrefix(ofSigner: Self.signer) + HashName.sha256(rootCAPEM).prefix(24)
             $0.spec.signerName = Self.signer
             $0.spec.trustBundle = rootCAPEM
@@ -27,7 +27,7 @@ package struct TrustBundlePublisher: Controller {
 
     package var watches: [Watch<ObjectKey>] {
         let keys = [ObjectKey(name: Self.signer)]
-        // A cluster without any bundle has namespaces, so that the first one is made.
+        // The watch of namespaces triggers the first reconciliation in a cluster that has no bundle yet.
         return [
             Watch(Bundle.resource) { _, _ in keys },
             Watch(CoreV1.Namespace.resource) { change, _ in change.metadata.name == "kube-system" ? keys : [] },

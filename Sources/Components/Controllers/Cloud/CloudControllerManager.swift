@@ -53,7 +53,7 @@ package struct CloudControllerManager: Sendable {
         let http = try HTTPClient(endpoint: .unix(path: self.options.socket), logger: self.configuration.logger)
         let provider = ProviderClient(rpc: GRPCClient(http: http), timeout: self.options.timeout)
         do {
-            // Before the election: a manager without a provider must not keep one that has from leading.
+            // This precedes the election, so that a manager without a provider cannot keep a working one from leading.
             let info = try await self.awaitInfo(of: provider)
             try await ControllerManager(self.configuration, provider: provider).lead("cloud-controller-manager") {
                 self.controllers(for: info)

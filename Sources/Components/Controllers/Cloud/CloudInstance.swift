@@ -111,8 +111,8 @@ extension CloudV1.Node {
 }
 
 extension Watch where Key == ObjectKey {
-    /// A watch of nodes that makes work only if what `aspect` reads has changed, which spares the provider a call for
-    /// every heartbeat.
+    /// Returns a watch of nodes that queues work only if the result of `aspect` has changed, which spares the provider
+    /// a call for every heartbeat.
     static func nodes<Aspect: Equatable & Sendable>(
         by aspect: @escaping @Sendable (CoreV1.Node) -> Aspect,
         keys: @escaping @Sendable (ObjectKey, borrowing World) -> [ObjectKey] = { key, _ in [key] }

@@ -11,7 +11,7 @@ package struct CloudNodeController: Controller {
     /// The pause after a failure, while pods wait for the node.
     private static let retryPeriod = Duration.seconds(5)
 
-    /// The parts of a node whose change makes work.
+    /// The parts of a node whose change triggers a reconciliation.
     private struct Aspect: Equatable {
         var node: CloudV1.Node
         var providedIP: String?
@@ -62,7 +62,7 @@ package struct CloudNodeController: Controller {
         guard !instance.isGone else { throw .init("instance not found") }
         var updated = node
         updated.status.addresses = try instance.addresses(of: node)
-        // No pod may start before the addresses are right: the taint's turn comes when they have been written.
+        // No pod may start before the addresses are right, so the taint is removed only after they are written.
         if updated.status.addresses != node.status.addresses { return .updateStatus(updated).tolerating(.notFound) }
         guard isNew else { return nil }
         updated.metadata.labels = try instance.labels(of: node)

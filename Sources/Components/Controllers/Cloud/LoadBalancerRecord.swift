@@ -38,7 +38,7 @@ struct LoadBalancerRecord: Sendable {
         return self.calledAt + min(Self.retryDelayMin * (1 << min(self.failures - 1, 10)), Self.retryDelayMax)
     }
 
-    /// True if the provider need not be called with this request now. After the clock was set back it is.
+    /// True if the provider need not be called with this request now; false also after the clock was set back.
     func covers(_ request: CloudV1.EnsureLoadBalancerRequest?, now: Instant) -> Bool {
         self.request == request && self.calledAt <= now && now < self.dueAt
     }

@@ -66,12 +66,12 @@ package struct NodeRouteController: Controller {
         }
     }
 
-    /// Nil for what is not this cluster's.
+    /// Parses a route's destination; returns nil if it is outside the cluster's CIDRs.
     private func destination(_ text: String) -> CIDR? {
         CIDR(text).flatMap { range in self.clusterCIDRs.contains { $0.contains(range) } ? range.masked : nil }
     }
 
-    /// Deletes the routes that no node needs, and then creates the missing ones, which may have their destinations.
+    /// Deletes the routes that no node needs, and then creates the missing ones, which may have the same destinations.
     private func change(_ routes: [CloudV1.Route], toMeet needs: [Need], now: Instant) -> Reconciliation {
         let byDestination = Dictionary(grouping: needs, by: \.destination)
         var met: [CIDR: Set<String>] = [:]

@@ -30,7 +30,7 @@ package final class ServiceLoadBalancerController: Controller {
         ]
     }
 
-    /// Nil for a node that is to get no traffic. Readiness does not count: health checks are faster.
+    /// Returns the node as a backend; nil if it is excluded. Readiness is ignored, because health checks are faster.
     private static func backend(_ node: CoreV1.Node) -> CloudV1.Node? {
         node.isExcludedFromLoadBalancers ? nil : CloudV1.Node(describing: node)
     }
@@ -39,7 +39,7 @@ package final class ServiceLoadBalancerController: Controller {
         let record = self.records.withLock { $0[key] }
         let found = world.get(CoreV1.Service.self, key)
         guard var service = found, record == nil || record?.name == service.loadBalancerName else {
-            // Somebody has taken the finalizer off. A successor of the same name has its turn afterwards.
+            // Somebody has removed the finalizer. A new Service of the same name is handled afterwards.
             return record.map { self.delete($0.name, of: nil, key: key, now: now) } ?? Reconciliation()
         }
         let isHeld = service.metadata.finalizers.contains(Self.finalizer)
@@ -49,7 +49,7 @@ package final class ServiceLoadBalancerController: Controller {
             return self.delete(service.loadBalancerName, of: service, key: key, now: now)
         }
         guard isHeld else {
-            // The load balancer's turn comes when this has been written.
+            // The load balancer is created once the finalizer has been written.
             service.metadata.finalizers.append(Self.finalizer)
             return Reconciliation([.updateStatus(service).tolerating(.notFound)])
         }

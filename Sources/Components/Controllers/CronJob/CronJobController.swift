@@ -5,10 +5,10 @@ internal import KubernetesAPI
 package import KubernetesClient
 internal import Wire
 
-/// Makes jobs when their time has come.
+/// Creates the Jobs of CronJobs on schedule.
 package struct CronJobController: Controller {
     package static let name = "cronjob-controller"
-    /// Runs that may have been missed before somebody is to be told.
+    /// The number of missed runs at which a warning is reported.
     private static let missedMax = 100
     private static let scheduledAnnotation = "batch.kubernetes.io/cronjob-scheduled-timestamp"
 
@@ -34,7 +34,7 @@ package struct CronJobController: Controller {
         let schedule = CronSchedule(cron.spec.schedule)
         let zone = schedule?.timeZone ?? cron.spec.timeZone
         if let offset = Self.offset(zone) {
-            // What is due while suspended is passed over.
+            // Runs that fall due while the CronJob is suspended are skipped.
             if !(cron.spec.suspend ?? false) {
                 self.run(&updated, jobs: jobs, schedule: schedule, offset: offset, into: &result, now: now)
             }
@@ -101,7 +101,7 @@ package struct CronJobController: Controller {
         cron.status.lastScheduleTime = MetaV1.Time(due)
     }
 
-    /// The latest moment up to now at which a job was to run and has not. Those before it are passed over.
+    /// Returns the latest scheduled time up to now that has no Job yet. Earlier missed times are skipped.
     private func due(
         _ cron: BatchV1.CronJob,
         schedule: CronSchedule,
@@ -110,7 +110,7 @@ package struct CronJobController: Controller {
         now: Instant
     ) -> Instant? {
         let last = (cron.status.lastScheduleTime ?? cron.metadata.creationTimestamp).instant
-        // After a clock that was ahead the schedule begins anew, with what is due just now.
+        // If the clock was ahead at the last run, the schedule starts over with what is due just now.
         let start = last.happened(by: now) == last ? last : now - .seconds(60)
         guard let first = schedule.next(after: start, offset: offset) else {
             let problem = "time difference between two schedules is less than 1 second"
@@ -165,7 +165,7 @@ package struct CronJobController: Controller {
         }
     }
 
-    /// Deletes what has ended beyond what is to be kept.
+    /// Deletes the finished Jobs beyond the history limits.
     private func cleanUp(_ cron: BatchV1.CronJob, _ jobs: [BatchV1.Job]) -> [Write] {
         let limits = [
             ("Complete", cron.spec.successfulJobsHistoryLimit ?? 3), ("Failed", cron.spec.failedJobsHistoryLimit ?? 1),

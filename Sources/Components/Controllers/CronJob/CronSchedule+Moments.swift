@@ -14,7 +14,7 @@ extension CronSchedule {
             while moment < end {
                 let time = CivilTime(secondsSinceEpoch: (moment + offset(moment)).secondsSinceEpoch)
                 if !months.values.contains(time.month) || !Self.includes(time, days: days, weekdays: weekdays) {
-                    // On to the next midnight, by way of the evening: the day on which summer time begins is short.
+                    // Advance to midnight via the evening, because the day on which summer time begins is short.
                     let evening = 22 * 3600
                     moment = moment + .seconds((time.secondOfDay < evening ? evening : 86_400) - time.secondOfDay)
                 } else if !hours.values.contains(time.hour) {
@@ -29,8 +29,8 @@ extension CronSchedule {
         }
     }
 
-    /// The latest moment up to `now` at which the schedule runs. `first` is one, and `period` how long after it the
-    /// next comes; there may be millions of them.
+    /// Returns the latest scheduled time up to `now`, without visiting what may be millions of runs. `first` is a
+    /// scheduled time, and `period` is the gap from it to the next.
     func latest(upTo now: Instant, first: Instant, period: Duration, offset: (Instant) -> Duration) -> Instant {
         if case .every(let seconds) = self.rule {
             let elapsed = (now - first).components.seconds

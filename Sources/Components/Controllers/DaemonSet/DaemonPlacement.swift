@@ -1,7 +1,7 @@
 internal import KubernetesAPI
 internal import Wire
 
-/// On which nodes a daemon set's pods belong.
+/// Decides on which nodes a DaemonSet's pods belong.
 struct DaemonPlacement {
     private static let field = "metadata.name"
 
@@ -16,12 +16,12 @@ struct DaemonPlacement {
         self.nodeName = spec.nodeName
     }
 
-    /// A pod belongs on the node.
+    /// True if the node should have a pod.
     func shouldRun(on node: CoreV1.Node) -> Bool {
         self.fits(node) && self.tolerates(node, effects: ["NoSchedule", "NoExecute"])
     }
 
-    /// A pod that is on the node may stay there.
+    /// True if a pod that is already on the node may stay there.
     func mayStay(on node: CoreV1.Node) -> Bool {
         self.fits(node) && self.tolerates(node, effects: ["NoExecute"])
     }
@@ -54,7 +54,7 @@ struct DaemonPlacement {
         }
     }
 
-    /// Makes a pod one for this node and no other.
+    /// Pins a pod to this node.
     static func bind(_ pod: inout CoreV1.Pod, to node: String) {
         let requirement = CoreV1.NodeSelectorRequirement {
             $0.key = Self.field

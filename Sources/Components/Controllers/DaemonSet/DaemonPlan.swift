@@ -4,14 +4,14 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Wire
 
-/// A daemon set's pods against its nodes: what is missing, too many, or of an old template.
+/// Compares a DaemonSet's pods with its nodes, to find the missing, surplus and outdated pods.
 struct DaemonPlan {
     private let set: AppsV1.DaemonSet
     private let hash: String
     private let now: Instant
     /// The nodes that a pod belongs on, in order.
     private let wanted: [String]
-    /// The pods of each node, the oldest first; those that ended apart.
+    /// The pods of each node, oldest first, without those that have ended.
     private let pods: [String: [CoreV1.Pod]]
     let failed: [CoreV1.Pod]
     private let misplaced: [CoreV1.Pod]
@@ -50,8 +50,8 @@ struct DaemonPlan {
     /// Pods on nodes that they do not belong on, and those that are too many on one node.
     var deletions: [Write] { (self.misplaced + self.wanted.flatMap(self.surplus)).map(self.delete) }
 
-    /// All but the oldest pod of a node. During an update with a surge the new pod may stand beside the old one, until
-    /// it is available, or as long as the old one is ready.
+    /// Returns all but the oldest pod of a node. During a surge update the old pod stays beside the new one until the
+    /// new one is available or the old one is no longer ready.
     private func surplus(on node: String) -> [CoreV1.Pod] {
         let pods = self.staying(on: node)
         guard self.surgeMax > 0 else { return Array(pods.dropFirst()) }
@@ -73,7 +73,7 @@ struct DaemonPlan {
         return self.set.spec.updateStrategy.rollingUpdate?.maxSurge?.scaled(of: self.wanted.count, roundUp: true) ?? 0
     }
 
-    /// New pods beside old ones.
+    /// The writes that create new pods beside old ones, within `maxSurge`.
     private var surges: [Write] {
         let outdated = self.wanted.filter { node in self.staying(on: node).contains { !self.isUpdated($0) } }
         let waiting = outdated.filter { node in !self.staying(on: node).contains(where: self.isUpdated) }
@@ -85,7 +85,7 @@ struct DaemonPlan {
         }.map(self.create)
     }
 
-    /// Old pods that make room for new ones.
+    /// The writes that delete old pods to make room for new ones, within `maxUnavailable`.
     private var replacements: [Write] {
         let limit = self.set.spec.updateStrategy.rollingUpdate?.maxUnavailable
         let scaled = limit?.scaled(of: self.wanted.count, roundUp: true) ?? 1

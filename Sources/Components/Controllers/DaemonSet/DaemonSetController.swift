@@ -22,7 +22,7 @@ package struct DaemonSetController: Controller {
                 let (old, new) = (
                     change.old.map(CoreV1.Node.init(underlying:)), change.new.map(CoreV1.Node.init(underlying:))
                 )
-                // Only what placement depends on: heartbeats come often.
+                // Only changes that affect placement count, because heartbeats are frequent.
                 guard old?.spec != new?.spec || old?.metadata.labels != new?.metadata.labels else { return [] }
                 return world.list(AppsV1.DaemonSet.self).map { ObjectKey($0.metadata) }
             },
@@ -44,7 +44,7 @@ package struct DaemonSetController: Controller {
         )
         var result = Reconciliation(claim.writes + history.writes)
         guard result.writes.isEmpty else {
-            // A collision is known only as long as the new revision is not there.
+            // A collision can be detected only until the new revision exists, so it is recorded now.
             if history.collisionCount != set.status.collisionCount {
                 var updated = set
                 updated.status.collisionCount = history.collisionCount
@@ -66,7 +66,7 @@ package struct DaemonSetController: Controller {
         var updated = set
         updated.status = plan.status
         if updated.status != set.status {
-            // Also after a pod that is refused, as by a quota.
+            // The status is also written if a pod is rejected, as by a quota.
             result.conclusion = { [updated] _ in .updateStatus(updated).tolerating(.notFound) }
         } else if result.writes.isEmpty {
             let inUse = Set(claim.owned.compactMap { $0.metadata.labels[RevisionHistory.hashLabel] })

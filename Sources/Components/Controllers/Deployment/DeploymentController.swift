@@ -15,7 +15,7 @@ package struct DeploymentController: Controller {
         [
             .objects(AppsV1.Deployment.self),
             .dependents(AppsV1.ReplicaSet.self, of: AppsV1.Deployment.self) { $0.spec.selector },
-            // Recreation waits for the end of the last old pod, which no replica set's status tells.
+            // Recreate waits for the last old pod to end, which no ReplicaSet's status shows.
             Watch(CoreV1.Pod.resource, indexes: [.owner]) { change, world in
                 guard change.new == nil else { return [] }
                 return Self.deployment(of: change.metadata, world).map { [$0] } ?? []
@@ -39,7 +39,7 @@ package struct DeploymentController: Controller {
     /// The actions of one reconcile pass.
     private struct Step {
         var result = Reconciliation()
-        /// The replica set that it makes.
+        /// The name of the ReplicaSet that the step creates, if any.
         var created: String?
         var collisionCount: Int32?
     }

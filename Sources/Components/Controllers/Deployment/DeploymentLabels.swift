@@ -6,7 +6,7 @@ enum DeploymentLabels {
     static let desiredReplicas = "deployment.kubernetes.io/desired-replicas"
     static let maxReplicas = "deployment.kubernetes.io/max-replicas"
 
-    /// Annotations of a deployment that its replica sets do not take over.
+    /// The annotations of a Deployment that its ReplicaSets do not inherit.
     static let notInherited: Set<String> = [
         "kubectl.kubernetes.io/last-applied-configuration", Self.revision, Self.revisionHistory,
         Self.desiredReplicas, Self.maxReplicas, "deprecated.deployment.rollback.to",

@@ -3,9 +3,9 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Wire
 
-/// The replica set of the present template: making it, and keeping its revision.
+/// Creates the ReplicaSet of the current template, and maintains its revision.
 extension Rollout {
-    /// The write that makes it; `collidesWith` finds a stranger's replica set of the same name.
+    /// Returns the write that creates the new ReplicaSet. `collidesWith` tells whether another ReplicaSet has the name.
     func makeNewSet(collidesWith: (String) -> Bool) -> NewSet {
         let hash = TemplateHash.name(
             of: self.deployment.spec.template,
@@ -49,12 +49,12 @@ extension Rollout {
     /// The outcome of trying to create the new ReplicaSet.
     enum NewSet {
         case create(Write, name: String)
-        /// Its name is taken: another has to be found.
+        /// The name is taken, so another one has to be found.
         case collision
     }
 
-    /// The write that gives the new replica set the latest revision; nil where it has it. After a rollback the new
-    /// replica set is an old one, which remembers the revisions it had.
+    /// Returns the write that gives the new ReplicaSet the latest revision; nil if it is up to date. After a rollback
+    /// the new ReplicaSet is an old one, which records its earlier revisions.
     func updateNewSet() -> Write? {
         guard let newSet = self.newSet else { return nil }
         var updated = newSet
@@ -74,14 +74,14 @@ extension Rollout {
         return updated == newSet ? nil : .update(updated)
     }
 
-    /// The write that gives the deployment the new replica set's revision; nil where it has it.
+    /// Returns the write that copies the new ReplicaSet's revision to the Deployment; nil if it is up to date.
     func updateRevision() -> Write? {
         guard let newSet = self.newSet, let revision = newSet.metadata.annotations[DeploymentLabels.revision],
             self.deployment.metadata.annotations[DeploymentLabels.revision] != revision
         else { return nil }
         var updated = self.deployment
         updated.metadata.annotations[DeploymentLabels.revision] = revision
-        // Through the status, where an annotation does not raise the generation.
+        // The write goes through the status subresource, where an annotation does not raise the generation.
         return .updateStatus(updated)
     }
 

@@ -33,14 +33,14 @@ extension Rollout {
         return self.proportions(active, allowed: allowed).compactMap { self.resize($0.0, to: $0.1) }
     }
 
-    /// The new replica set has all that the deployment wants, and the others can go at once.
+    /// True if the new ReplicaSet has all desired pods available, so that the old ones can be scaled down at once.
     private var isSaturated: Bool {
         guard let newSet = self.newSet else { return false }
         return newSet.replicas == self.desired && Int(newSet.status.availableReplicas) == self.desired
             && newSet.metadata.annotations[DeploymentLabels.desiredReplicas] == String(self.desired)
     }
 
-    /// Shares the difference out in the order of size; the rest that rounding leaves goes to the largest.
+    /// Distributes the size difference over the ReplicaSets, largest first. The rounding remainder goes to the largest.
     private func proportions(_ sets: [AppsV1.ReplicaSet], allowed: Int) -> [(AppsV1.ReplicaSet, Int)] {
         let difference = allowed - Self.replicas(of: sets)
         let sorted = sets.sorted { left, right in
@@ -64,7 +64,7 @@ extension Rollout {
     private func growth(of set: AppsV1.ReplicaSet) -> Int {
         guard self.desired > 0 else { return -set.replicas }
         var before = set.metadata.annotations[DeploymentLabels.maxReplicas].flatMap { Int32($0) } ?? 0
-        // Somebody took the note away: the size as it is comes close.
+        // The annotation was removed, and the current size is a close substitute.
         if before <= 0 { before = self.deployment.status.replicas }
         guard before > 0 else { return 0 }
         let size = Double(set.replicas) * Double(self.replicasMax) / Double(before)
@@ -83,7 +83,7 @@ extension Rollout {
         var spare = Self.replicas(of: self.allSets) - minAvailable - newUnavailable
         guard spare > 0 else { return [] }
         var sizes = self.oldSets.map { Int($0.spec.replicas ?? 0) }
-        // Pods that do not serve go first: their loss is none.
+        // Unavailable pods go first, because removing them costs no availability.
         for (place, set) in self.oldSets.enumerated() where spare > 0 {
             let unhealthy = sizes[place] - Int(set.status.availableReplicas)
             let removed = min(spare, max(0, unhealthy))
@@ -99,8 +99,8 @@ extension Rollout {
         return zip(self.oldSets, sizes).compactMap { self.resize($0, to: $1) }
     }
 
-    /// The write that gives a replica set a size, and notes what sizes the deployment means to reach; nil where it has
-    /// them already.
+    /// Returns the write that resizes a ReplicaSet and records the Deployment's target sizes on it; nil if nothing
+    /// changes.
     func resize(_ set: AppsV1.ReplicaSet, to size: Int) -> Write? {
         let current = Int(set.spec.replicas ?? 1)
         var resized = set
@@ -114,13 +114,13 @@ extension Rollout {
         return Write(.update(resized.underlying), onSuccess: event)
     }
 
-    /// Notes the sizes that the deployment means to reach.
+    /// Records the Deployment's target sizes in a ReplicaSet's annotations.
     func noteSizes(on metadata: inout MetaV1.ObjectMeta) {
         metadata.annotations[DeploymentLabels.desiredReplicas] = String(self.desired)
         metadata.annotations[DeploymentLabels.maxReplicas] = String(self.replicasMax)
     }
 
-    /// `spec.replicas` has changed since the replica sets were last sized.
+    /// True if `spec.replicas` has changed since the ReplicaSets were last resized.
     var isScaling: Bool {
         self.allSets.contains { set in
             guard (set.spec.replicas ?? 1) > 0 else { return false }

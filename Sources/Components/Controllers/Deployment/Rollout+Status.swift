@@ -26,7 +26,7 @@ extension Rollout {
         return status == self.deployment.status ? nil : status
     }
 
-    /// The status with its counts as they are, and its conditions as they were.
+    /// The status with current replica counts and unchanged conditions.
     var counts: AppsV1.DeploymentStatus {
         var status = self.deployment.status
         let available = Self.availableReplicas(of: self.allSets)
@@ -80,7 +80,7 @@ extension Rollout {
         )
     }
 
-    /// While paused, no deadline runs.
+    /// Updates the conditions of a paused Deployment, for which no progress deadline runs.
     private func setPaused(_ status: inout AppsV1.DeploymentStatus, now: Instant) {
         guard self.tracksProgress, status.condition("Progressing")?.reason != "DeploymentPaused" else { return }
         status.set(

@@ -7,7 +7,7 @@ struct Rollout {
     let deployment: AppsV1.Deployment
     /// The replica set of the present template.
     let newSet: AppsV1.ReplicaSet?
-    /// The others, the oldest first.
+    /// The old ReplicaSets, oldest first.
     let oldSets: [AppsV1.ReplicaSet]
 
     init(_ deployment: AppsV1.Deployment, sets: [AppsV1.ReplicaSet]) {
@@ -19,7 +19,7 @@ struct Rollout {
         self.oldSets = sorted.enumerated().filter { $0.offset != place }.map(\.element)
     }
 
-    /// The order in which replica sets were made, by their names where that does not tell.
+    /// Orders ReplicaSets by creation time, and then by name.
     static func isOlder(_ left: AppsV1.ReplicaSet, _ right: AppsV1.ReplicaSet) -> Bool {
         let (leftTime, rightTime) = (left.metadata.creationTimestamp.instant, right.metadata.creationTimestamp.instant)
         return leftTime == rightTime ? left.metadata.name < right.metadata.name : leftTime < rightTime
@@ -47,16 +47,16 @@ struct Rollout {
         let rolling = self.deployment.spec.strategy.rollingUpdate
         let surge = rolling?.maxSurge?.scaled(of: self.desired, roundUp: true) ?? 0
         let unavailable = rolling?.maxUnavailable?.scaled(of: self.desired, roundUp: false) ?? 0
-        // Neither one more nor one less would be a standstill.
+        // With both at zero, the rollout could not make progress.
         return surge == 0 && unavailable == 0 ? (0, 1) : (surge, unavailable)
     }
 
-    /// The pods that replica sets are to have.
+    /// Returns the total desired replicas of the ReplicaSets.
     static func replicas(of sets: [AppsV1.ReplicaSet]) -> Int {
         sets.reduce(0) { $0 + Int($1.spec.replicas ?? 1) }
     }
 
-    /// The pods that replica sets have.
+    /// Returns the total actual replicas of the ReplicaSets.
     static func actualReplicas(of sets: [AppsV1.ReplicaSet]) -> Int {
         sets.reduce(0) { $0 + Int($1.status.replicas) }
     }
@@ -84,7 +84,7 @@ struct Rollout {
         Int64(set.metadata.annotations[DeploymentLabels.revision] ?? "") ?? 0
     }
 
-    /// All pods are of the present template, available, and as many as desired.
+    /// True if all pods have the current template, are available, and are as many as desired.
     func isComplete(_ status: AppsV1.DeploymentStatus) -> Bool {
         Int(status.updatedReplicas) == self.desired && Int(status.replicas) == self.desired
             && Int(status.availableReplicas) == self.desired

@@ -2,9 +2,9 @@ internal import Core
 internal import KubernetesAPI
 internal import Wire
 
-/// Names pod templates: the same template always has the same name, others have others.
+/// Computes the hash that identifies a pod template in names and labels.
 enum TemplateHash {
-    /// FNV-1a of the template and of how often its name turned out to be taken.
+    /// Returns the FNV-1a hash of the template and its collision count, encoded as a name suffix.
     static func name(of template: CoreV1.PodTemplateSpec, collisionCount: Int32?) -> String {
         var hash: UInt32 = 0x811C_9DC5
         func add(_ byte: UInt8) { hash = (hash ^ UInt32(byte)) &* 0x0100_0193 }

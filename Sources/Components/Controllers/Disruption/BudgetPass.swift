@@ -4,7 +4,7 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Wire
 
-/// One look at a disruption budget and the pods that it counts.
+/// One reconciliation of a PodDisruptionBudget and its pods.
 struct BudgetPass {
     /// Timeout for an allowed eviction to show as a pod deletion.
     private static let deletionTimeout = Duration.seconds(120)
@@ -40,7 +40,7 @@ struct BudgetPass {
                     message: message
                 )
             )
-            // Nobody is evicted by numbers that may be wrong.
+            // No eviction is allowed on the basis of numbers that may be wrong.
             updated.status.disruptionsAllowed = 0
             updated.status.setCondition(false, reason: "SyncFailed", failure, now: self.now)
         } else {
@@ -67,7 +67,7 @@ struct BudgetPass {
         status.currentHealthy = Int32(clamping: healthy)
         status.desiredHealthy = Int32(clamping: desired)
         status.expectedPods = Int32(clamping: expected)
-        // Without pods none may go: the first may come before this is done again.
+        // Without pods no disruption is allowed, because the first pod may appear before the next reconciliation.
         status.disruptionsAllowed = expected > 0 ? Int32(clamping: max(0, healthy - desired)) : 0
         status.disruptedPods = disrupted
         status.observedGeneration = self.budget.metadata.generation
@@ -81,7 +81,7 @@ struct BudgetPass {
         return self.budget.spec.minAvailable?.scaled(of: expected, roundUp: true) ?? 0
     }
 
-    /// The pods whose eviction was allowed and does not show yet. One that is still there after a while stays.
+    /// Returns the pods whose eviction was allowed but that are not being deleted yet. Entries expire after a timeout.
     private func disruptedPods(_ result: inout Reconciliation) -> [String: MetaV1.Time] {
         let noted = self.budget.status.disruptedPods
         var disrupted: [String: MetaV1.Time] = [:]

@@ -46,7 +46,8 @@ package struct DisruptionController: Controller {
         }
     }
 
-    /// Pods that another budget counts, too, cannot be evicted; the first budget by name tells.
+    /// Returns warnings for pods that several budgets match, which cannot be evicted. The first budget by name reports
+    /// them.
     private static func ambiguities(
         of budget: PolicyV1.PodDisruptionBudget,
         _ pods: [CoreV1.Pod],

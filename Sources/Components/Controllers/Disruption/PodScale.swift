@@ -5,26 +5,26 @@ internal import Wire
 
 /// The expected pod count of a PodDisruptionBudget: the total scale of its pods' controllers.
 struct PodScale {
-    /// Something that controls pods and whose size is not known yet.
+    /// A controller of pods whose scale has not been read yet.
     struct Unread {
         var resource: GroupVersionResource
         var key: ObjectKey
         var uid: String
-        /// One of its pods.
+        /// The name of one of the controller's pods.
         var pod: String
     }
 
     /// The sizes by the controllers' uids: each counts once.
     private var sizes: [String: Int] = [:]
     private(set) var unread: [Unread] = []
-    /// There are pods that nothing controls.
+    /// True if some pods have no controller.
     private(set) var hasUnmanagedPods = false
     /// The reason the count cannot be determined.
     private(set) var failure: String?
 
     var total: Int { self.sizes.values.reduce(0, +) }
 
-    /// Of no pods.
+    /// Creates the scale of no pods.
     init() {}
 
     init(of pods: [CoreV1.Pod], _ world: borrowing World) {
@@ -43,7 +43,7 @@ struct PodScale {
         }
     }
 
-    /// The same with the sizes that have been read meanwhile.
+    /// Returns a copy that includes the scales that were read for the unread controllers.
     func reading(_ scales: [Result<AutoscalingV1.Scale, any Error>]) -> PodScale {
         var scale = self
         for (owner, answer) in zip(self.unread, scales) where scale.failure == nil {
@@ -91,7 +91,7 @@ struct PodScale {
         return owner?.objectMeta.uid == reference.uid ? owner : nil
     }
 
-    /// Other kinds have a size if they have the subresource scale.
+    /// Looks up a controller of any other kind, which has a size only if it has the `scale` subresource.
     private mutating func look(
         for reference: MetaV1.OwnerReference,
         of pod: MetaV1.ObjectMeta,

@@ -4,7 +4,7 @@ internal import KubernetesAPI
 package import KubernetesClient
 internal import Wire
 
-/// Takes back that a pod is about to be ended where nobody has ended it.
+/// Resets the `DisruptionTarget` condition of pods that were not deleted after all.
 package struct StaleDisruptionController: Controller {
     package static let name = "stale-disruption-controller"
     private static let timeout = Duration.seconds(120)
@@ -40,7 +40,7 @@ package struct StaleDisruptionController: Controller {
         return result
     }
 
-    /// The condition that says that a pod is to end soon. A kubelet's word holds until it is done.
+    /// Returns an active pod's true `DisruptionTarget` condition, unless the kubelet set it: that one is never reset.
     private static func announcement(_ pod: CoreV1.Pod) -> CoreV1.PodCondition? {
         guard pod.isActive, let condition = pod.condition("DisruptionTarget"), condition.status == "True",
             condition.reason != "TerminationByKubelet"

@@ -16,7 +16,7 @@ package struct EndpointSliceController: Controller {
     }
 
     package func reconcile(_ key: ObjectKey, _ world: borrowing World, now: Instant) -> Reconciliation {
-        // The slices of a service that is gone are the garbage collector's.
+        // The garbage collector deletes the slices of a deleted Service.
         guard let service = world.get(CoreV1.Service.self, key), service.selectsPods, !service.metadata.isDeleting
         else {
             return Reconciliation()
@@ -43,10 +43,10 @@ package struct EndpointSliceController: Controller {
 }
 
 extension Watch where Key == ObjectKey {
-    /// The slices that a controller makes; the work is about their services.
+    /// Returns a watch of the slices that a controller manages, which queues their Services.
     static func slices(managedBy controller: String) -> Watch {
         Watch(DiscoveryV1.EndpointSlice.resource, indexes: [.slicesByService]) { change, _ in
-            // Somebody may have taken the labels away by which it is found.
+            // The old version counts too, because somebody may have removed the labels that identify the slice.
             let services = [change.old, change.new].compactMap { object -> ObjectKey? in
                 let slice = object.map(DiscoveryV1.EndpointSlice.init(underlying:))
                 return slice?.manager == controller ? slice?.service : nil

@@ -9,18 +9,18 @@ internal import Wire
 package struct EndpointSliceMirroringController: Controller {
     package static let name = "endpoint-slice-mirroring-controller"
     private static let managedBy = "endpointslicemirroring-controller.k8s.io"
-    /// Addresses of one subset; more are left out, so that each has one slice.
+    /// The maximum number of addresses mirrored from one subset, so that each subset fits into one slice.
     private static let addressesMax = 1000
-    /// Marks Endpoints whose writer makes the slices, too.
+    /// The label of Endpoints whose writer manages the slices itself.
     private static let skipLabel = "endpointslice.kubernetes.io/skip-mirror"
-    /// Marks Endpoints that only say who leads.
+    /// The annotation of Endpoints that serve only for leader election.
     private static let leaderAnnotation = "control-plane.alpha.kubernetes.io/leader"
-    /// Annotations that say something of the Endpoints themselves.
+    /// The annotations that describe the Endpoints object itself, and are not copied.
     private static let notMirrored = [
         "endpoints.kubernetes.io/last-change-trigger-time", "kubectl.kubernetes.io/last-applied-configuration",
     ]
 
-    /// Addresses that stand in one slice: those of one family with the same ports.
+    /// The addresses of one slice: those of one IP family with the same ports.
     private struct Group {
         var addressType: String
         var ports: [PodEndpoint.Port]
@@ -46,7 +46,7 @@ package struct EndpointSliceMirroringController: Controller {
         else { return Reconciliation(present.map { .delete($0) }) }
         var result = Reconciliation()
         let groups = Self.groups(of: endpoints, &result)
-        // A slice stays with its ports; what is left over takes other ones, but its addresses stay of one family.
+        // Each group reuses the slice with its ports, or else a leftover slice of its IP family.
         var places = groups.map { group in
             Self.take(from: &present) { $0.addressType == group.addressType && $0.ports.map(\.asPort) == group.ports }
         }
@@ -77,7 +77,7 @@ package struct EndpointSliceMirroringController: Controller {
         slices.firstIndex(where: isFitting).map { slices.remove(at: $0) }
     }
 
-    /// In the order in which the Endpoints have them.
+    /// Returns the groups of addresses, in their order in the Endpoints.
     private static func groups(of endpoints: CoreV1.Endpoints, _ result: inout Reconciliation) -> [Group] {
         var groups: [Group] = []
         var skipped = 0

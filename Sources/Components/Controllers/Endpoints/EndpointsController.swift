@@ -7,7 +7,7 @@ internal import Wire
 /// Keeps the Endpoints object of every service that selects pods.
 package struct EndpointsController: Controller {
     package static let name = "endpoint-controller"
-    /// Addresses of one object; more are left to the slices.
+    /// The maximum number of addresses in an Endpoints object; further ones appear only in the slices.
     static let addressesMax = 1000
     private static let overCapacity = "endpoints.kubernetes.io/over-capacity"
 
@@ -17,7 +17,7 @@ package struct EndpointsController: Controller {
     package var watches: [Watch<ObjectKey>] {
         ServiceWatches.all + [
             Watch(CoreV1.Endpoints.resource) { change, world in
-                // Those of other services, or of none, belong to whoever makes them.
+                // Endpoints without a Service that selects pods belong to whoever creates them.
                 let key = ObjectKey(change.metadata)
                 return world.get(CoreV1.Service.self, key)?.selectsPods ?? false ? [key] : []
             }
@@ -27,7 +27,7 @@ package struct EndpointsController: Controller {
     package func reconcile(_ key: ObjectKey, _ world: borrowing World, now: Instant) -> Reconciliation {
         let present = world.get(CoreV1.Endpoints.self, key)
         guard let service = world.get(CoreV1.Service.self, key) else {
-            // Named after a service that was; nothing owns it, so nothing else would delete it.
+            // The Service is gone. Its Endpoints have no owner reference, so nothing else would delete them.
             return Reconciliation(present.map { [.delete($0)] } ?? [])
         }
         guard service.selectsPods, !service.metadata.isDeleting else { return Reconciliation() }
@@ -47,7 +47,7 @@ package struct EndpointsController: Controller {
 
     /// Addresses with the same ports stand together; the order is fixed, so that equal sets are equal objects.
     private static func subsets(_ endpoints: [PodEndpoint]) -> [CoreV1.EndpointSubset] {
-        // An endpoint that is about to go is none here, unless the service wants it published all the same.
+        // A terminating endpoint is omitted, unless the Service publishes addresses that are not ready.
         let shown = endpoints.filter { !$0.isTerminating || $0.isReady }
         let groups = Dictionary(grouping: shown, by: \.ports)
         return groups.sorted { $0.key.lexicographicallyPrecedes($1.key) }.map { ports, members in

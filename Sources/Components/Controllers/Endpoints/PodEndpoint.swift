@@ -18,9 +18,9 @@ struct PodEndpoint: Hashable {
 
     var address: String
     var ports: [Port]
-    /// New connections may go there.
+    /// True if new connections may go to the endpoint.
     var isReady: Bool
-    /// It answers, even if it is about to go.
+    /// True if the pod is ready, even if it is terminating.
     var isServing: Bool
     var isTerminating: Bool
     /// The pod's own name below a headless service.
@@ -28,9 +28,8 @@ struct PodEndpoint: Hashable {
     var nodeName: String
     var target: CoreV1.ObjectReference
 
-    /// Nil for pods without an address of the family, those that have ended, and those none of the service's ports
-    /// fits. Also for those whose node says that they are at an address of its loopback: the API would refuse all
-    /// others with it.
+    /// Returns nil for a pod that has no address of the family, has ended, or matches none of the Service's ports. Also
+    /// returns nil for an address that is not global unicast, such as loopback: the API would reject the whole object.
     init?(_ pod: CoreV1.Pod, of service: CoreV1.Service, family: IPFamily) {
         let addresses = (pod.status.podIPs.map(\.ip) + [pod.status.podIP]).lazy.compactMap { IPAddress($0) }
         guard !pod.isTerminated, let address = addresses.first(where: { $0.family == family }), address.isGlobalUnicast

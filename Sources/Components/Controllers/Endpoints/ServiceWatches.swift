@@ -29,18 +29,18 @@ enum ServiceWatches {
 }
 
 extension CoreV1.Service {
-    /// The label of what belongs to a service without an address of its own.
+    /// The label on the Endpoints and slices of a headless Service.
     static let headlessLabel = "service.kubernetes.io/headless"
 
-    /// Its endpoints follow its selector; those of other services are somebody else's business.
+    /// True if the Service's endpoints follow its selector; those of other Services are managed by somebody else.
     var selectsPods: Bool { !self.spec.selector.isEmpty && self.spec.type != "ExternalName" }
 
-    /// The families of its endpoints, the primary one first; never none.
+    /// The IP families of the Service's endpoints, primary first; never empty.
     var families: [IPFamily] {
         let named = self.spec.ipFamilies.compactMap(IPFamily.init)
         return named.isEmpty ? [IPAddress(self.spec.clusterIP)?.family ?? .ipv4] : named
     }
 
-    /// It has no address of its own.
+    /// True if the Service has no cluster IP.
     var isHeadless: Bool { self.spec.clusterIP == "None" || self.spec.clusterIP.isEmpty }
 }

@@ -3,9 +3,9 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Wire
 
-/// Spreads a service's endpoints over slices so that few slices change: who stands in a slice stays there.
+/// Distributes a Service's endpoints over slices so that few slices change: an endpoint stays in its slice.
 struct SlicePlan {
-    /// Endpoints of one slice.
+    /// The maximum number of endpoints in one slice.
     static let endpointsMax = 100
 
     let service: CoreV1.Service

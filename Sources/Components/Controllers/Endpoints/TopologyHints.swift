@@ -6,13 +6,13 @@ internal import Wire
 /// The zones that a Service's ready endpoints shall serve, by `trafficDistribution` or Topology Aware Routing.
 enum TopologyHints {
     static let zoneLabel = "topology.kubernetes.io/zone"
-    /// The most that an endpoint may be expected to get, as a multiple of its even share.
+    /// The maximum expected load of an endpoint, as a multiple of its even share.
     private static let overloadMax = 1.2
 
     /// The part of a Node that hints depend on.
     struct NodeShare: Equatable {
         var zone: String?
-        /// The allocatable processors in thousandths; nil for a node that does not count.
+        /// The allocatable CPU in millicores; nil for a node that does not count.
         var milliCPU: Int64?
 
         init(_ node: CoreV1.Node) {
@@ -27,7 +27,7 @@ enum TopologyHints {
 
     private static let byUse = ObjectIndex("hints") { Self.areWanted(by: CoreV1.Service(underlying: $0)) ? [""] : [] }
 
-    /// Nodes, whose changes make work for the Services that want hints.
+    /// The watch of nodes, which queues the Services that want hints.
     static let watches: [Watch<ObjectKey>] = [
         .reading(CoreV1.Service.self, indexes: [Self.byUse]),
         Watch(CoreV1.Node.resource) { change, world in
@@ -65,7 +65,7 @@ enum TopologyHints {
         service.spec.trafficDistribution == "PreferClose" || Self.isAutomatic(service)
     }
 
-    /// The older annotation comes first.
+    /// True if the Service asks for Topology Aware Routing. The older annotation takes precedence.
     private static func isAutomatic(_ service: CoreV1.Service) -> Bool {
         let annotations = service.metadata.annotations
         let mode =
@@ -74,7 +74,7 @@ enum TopologyHints {
         return mode == "Auto" || mode == "auto"
     }
 
-    /// Gives each zone endpoints in proportion to its processors, its own first.
+    /// Assigns endpoints to zones in proportion to their CPU capacity, preferring each zone's own endpoints.
     private static func spread(_ own: [String: String], over capacity: [String: Double]) -> [String: String] {
         let (names, total) = (capacity.keys.sorted(), capacity.values.reduce(0, +))
         let shares = names.map { (capacity[$0] ?? 0) / total * Double(own.count) }

@@ -4,7 +4,7 @@ package import KubernetesAPI
 package import KubernetesClient
 internal import Wire
 
-/// Deletes objects whose owners are all gone, and carries out the wishes that deletions leave as finalizers.
+/// Deletes objects whose owners are all gone, and carries out foreground and orphan deletion for their finalizers.
 package struct GarbageCollector: Controller {
     package typealias Key = GarbageKey
 
@@ -18,7 +18,7 @@ package struct GarbageCollector: Controller {
 
     private let graph: OwnerGraph
 
-    /// Makes the collector for all resources that the server serves, custom ones too, but events, which nobody owns.
+    /// Creates the collector for all served resources, including custom ones, except events, which have no owners.
     package init(resources served: ResourceRegistry = .builtIn) {
         let resources = served.resources.filter { definition in
             definition.verbs.contains(.delete) && definition.verbs.contains(.watch) && definition.isPrimary
@@ -44,7 +44,7 @@ package struct GarbageCollector: Controller {
             let own = isOfInterest ? [GarbageKey(resource, ObjectKey(metadata))] : []
             return own + self.released(by: change, world)
         }
-        // Its dependents have lost an owner, its owners may have waited for its end.
+        // The object's dependents have lost an owner, and its owners may have been waiting for its deletion.
         var keys = self.graph.dependents(of: metadata.uid, world).map(\.key)
         for reference in metadata.ownerReferences {
             if let owner = self.graph.key(of: reference, namespace: metadata.namespace, world) { keys.append(owner) }
@@ -52,7 +52,7 @@ package struct GarbageCollector: Controller {
         return keys
     }
 
-    /// The owners that waited for an object and do so no more, though it is still there.
+    /// Returns the owners whose foreground deletion an object no longer blocks, although it still exists.
     private func released(by change: ObjectChange, _ world: borrowing World) -> [GarbageKey] {
         guard let old = change.old else { return [] }
         let before: MetaV1.ObjectMeta = old[1]
@@ -94,7 +94,8 @@ package struct GarbageCollector: Controller {
         return result
     }
 
-    /// Nothing else would tell why the object goes, or why it never does.
+    /// Returns the event about an owner in another namespace. Nothing else would explain why the object is or is not
+    /// deleted.
     private static func misplacedOwner(
         _ reference: MetaV1.OwnerReference,
         of node: OwnerGraph.Node,
@@ -121,8 +122,8 @@ package struct GarbageCollector: Controller {
         return EventNote(object: object, type: .warning, reason: "OwnerRefInvalidNamespace", message: message)
     }
 
-    /// Deletes an object without owners; while one remains, takes out the references to those that are gone, or that
-    /// wait for the object's end.
+    /// Deletes an object whose owners are all gone. While an owner remains, it removes the references to owners that
+    /// are gone or in foreground deletion.
     private func collect(_ node: OwnerGraph.Node, _ world: borrowing World) -> [Write] {
         let metadata = node.metadata
         var absent: [(MetaV1.OwnerReference, GarbageKey)] = []
@@ -150,14 +151,14 @@ package struct GarbageCollector: Controller {
         guard isWaitedFor, !dependents.isEmpty else {
             return checks + [Self.delete(node, metadata.finalizers.contains(Self.orphan) ? .orphan : .background)]
         }
-        // Owners that wait for each other would wait for ever, so none waits for an object that may close a circle.
+        // Owners that wait for each other would wait forever, so an object that may close a cycle blocks no owner.
         let mayCloseCircle = dependents.contains { dependent in
             dependent.metadata.isDeleting && dependent.metadata.finalizers.contains(Self.foreground)
         }
         return checks + (mayCloseCircle ? [Self.unblocked(node)] : []) + [Self.delete(node, .foreground)]
     }
 
-    /// An owner that waits for its dependents' end: tells them to go, and lets it go after the last.
+    /// Carries out foreground deletion: deletes the blocking dependents, and then removes the owner's finalizer.
     private func deleteDependents(of node: OwnerGraph.Node, _ world: borrowing World) -> [Write] {
         let blocking = self.graph.dependents(of: node.metadata.uid, world).filter { dependent in
             // Nothing waits for itself.
@@ -172,7 +173,7 @@ package struct GarbageCollector: Controller {
         return blocking.filter { !$0.metadata.isDeleting }.flatMap { self.collect($0, world) }
     }
 
-    /// An owner whose dependents are to outlive it: takes their references to it out, and lets it go.
+    /// Carries out orphan deletion: removes the dependents' references to the owner, and then the owner's finalizer.
     private func orphanDependents(of node: OwnerGraph.Node, _ world: borrowing World) -> [Write] {
         let uid = node.metadata.uid
         return self.graph.dependents(of: uid, world).map { dependent in
@@ -188,7 +189,7 @@ package struct GarbageCollector: Controller {
         return .patchOwners(rest, of: node.metadata, in: node.key.resource)
     }
 
-    /// No owner waits for the object any more.
+    /// Returns the write that clears `blockOwnerDeletion` on all of an object's owner references.
     private static func unblocked(_ node: OwnerGraph.Node) -> Write {
         let references = node.metadata.ownerReferences.map { reference in
             var reference = reference

@@ -2,7 +2,7 @@ internal import ControllerRuntime
 package import KubernetesAPI
 package import KubernetesClient
 
-/// Any object of the cluster.
+/// The key of an object of any resource.
 package struct GarbageKey: Hashable, Comparable, Sendable, CustomStringConvertible {
     /// The object's resource.
     package var resource: GroupVersionResource

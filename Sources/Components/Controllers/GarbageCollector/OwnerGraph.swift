@@ -21,7 +21,7 @@ struct OwnerGraph {
         case waiting
         /// It does not exist, as far as the informers know.
         case absent(GarbageKey)
-        /// Its kind is not known, so nothing can be said.
+        /// The owner's kind is not known, so neither is its state.
         case unknown
     }
 
@@ -49,8 +49,8 @@ struct OwnerGraph {
         return metadata.isDeleting && metadata.finalizers.contains(GarbageCollector.foreground) ? .waiting : .solid
     }
 
-    /// The object that a reference names; nil where its kind is none that is collected, or it cannot be an owner: what
-    /// lives in no namespace has no owner in one.
+    /// Returns the key of the referenced owner; nil if its kind is not collected, or if a cluster-scoped object names a
+    /// namespaced owner.
     func key(of reference: MetaV1.OwnerReference, namespace: String, _ world: borrowing World) -> GarbageKey? {
         guard let (resource, isNamespaced) = self.resource(of: reference, world),
             !isNamespaced || !namespace.isEmpty

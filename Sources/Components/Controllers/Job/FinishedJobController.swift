@@ -4,7 +4,7 @@ internal import KubernetesAPI
 package import KubernetesClient
 internal import Wire
 
-/// Deletes jobs some time after their end, where they ask for it.
+/// Deletes finished Jobs after their `ttlSecondsAfterFinished`.
 package struct FinishedJobController: Controller {
     package static let name = "ttl-after-finished-controller"
 

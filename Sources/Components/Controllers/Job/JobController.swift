@@ -4,12 +4,12 @@ internal import KubernetesAPI
 package import KubernetesClient
 internal import Wire
 
-/// Runs pods until so many of them have succeeded.
+/// Runs a Job's pods until the required number have succeeded.
 package struct JobController: Controller {
     package static let name = "job-controller"
     /// The `managedBy` value of the Jobs that this controller manages.
     private static let manager = "kubernetes.io/job-controller"
-    /// Pods made or deleted at a time; the rest follows.
+    /// The maximum number of pods created or deleted in one pass.
     private static let burstMax = 500
     private static let backoffMin = Duration.seconds(10)
     private static let backoffMax = Duration.seconds(600)
@@ -24,10 +24,10 @@ package struct JobController: Controller {
         ]
     }
 
-    /// The job's pods are counted: it is neither over nor on its way out.
+    /// True if the Job's pods are still counted: it is neither finished nor being deleted.
     static func isTracked(_ job: BatchV1.Job) -> Bool { job.status.end == nil && !job.metadata.isDeleting }
 
-    /// The job, with its pods, is another controller's.
+    /// True if another controller manages the Job and its pods (`managedBy`).
     static func isForeign(_ job: BatchV1.Job) -> Bool { job.spec.managedBy ?? Self.manager != Self.manager }
 
     package func reconcile(_ key: ObjectKey, _ world: borrowing World, now: Instant) -> Reconciliation {
@@ -58,7 +58,7 @@ package struct JobController: Controller {
         guard surplus.isEmpty else { return pass.dismiss(Array(surplus.prefix(Self.burstMax))) }
         let missing = min(pass.missing, Self.burstMax)
         guard missing > 0 else { return }
-        // Indexes with limits of their own have pauses of their own.
+        // With `backoffLimitPerIndex`, each index has its own back-off.
         if pass.failedIndexes == nil {
             let pause = Self.pause(after: pass.pods.failuresInARow)
             if let last = pass.pods.lastFailure?.happened(by: now), now < last + pause {
@@ -82,7 +82,7 @@ package struct JobController: Controller {
         }
     }
 
-    /// After a failure there is a pause, the longer the more of them came in a row.
+    /// Returns the back-off delay, which doubles with each consecutive failure up to a maximum.
     private static func pause(after failures: Int) -> Duration {
         failures == 0 ? .zero : min(self.backoffMin * (1 << min(failures - 1, 10)), self.backoffMax)
     }

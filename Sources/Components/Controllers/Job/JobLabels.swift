@@ -6,9 +6,9 @@ enum JobLabels {
     static let completionIndex = "batch.kubernetes.io/job-completion-index"
     /// The annotation with the number of earlier failures of the pod's index, under `backoffLimitPerIndex`.
     static let failureCount = "batch.kubernetes.io/job-index-failure-count"
-    /// The same for failures that the job's pod failure policy ignores.
+    /// The annotation with the number of the index's earlier failures that the pod failure policy ignored.
     static let ignoredFailureCount = "batch.kubernetes.io/job-index-ignored-failure-count"
-    /// The names before they had a domain, which old clients select by.
+    /// The legacy label names without a domain prefix, which old clients select by.
     static let legacyControllerUID = "controller-uid"
     static let legacyJobName = "job-name"
 }

@@ -4,7 +4,7 @@ internal import KubernetesAPI
 package import KubernetesClient
 internal import Wire
 
-/// Lets go of pods that no job counts any more: those of jobs that are over, are being deleted or are gone.
+/// Removes the tracking finalizer from the pods of Jobs that are finished, being deleted or gone.
 package struct JobOrphanController: Controller {
     package static let name = "job-orphan-controller"
 
@@ -47,7 +47,7 @@ package struct JobOrphanController: Controller {
         ])
     }
 
-    /// A job will adopt the pod.
+    /// True if a Job will adopt the pod.
     private func isWanted(_ pod: CoreV1.Pod, _ world: borrowing World) -> Bool {
         world.list(BatchV1.Job.self, namespace: pod.metadata.namespace).contains { job in
             guard JobController.isTracked(job), !JobController.isForeign(job),

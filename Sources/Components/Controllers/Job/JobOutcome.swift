@@ -33,7 +33,7 @@ struct JobOutcome: Hashable {
         message: "Job has failed indexes"
     )
 
-    /// The condition that says what is coming, while pods are still ending.
+    /// The type of the interim condition that announces the outcome while pods are still terminating.
     var interimType: String { self.isSuccess ? "SuccessCriteriaMet" : "FailureTarget" }
     /// The condition that says that the job is over.
     var finalType: String { self.isSuccess ? "Complete" : "Failed" }

@@ -35,7 +35,7 @@ extension JobPass {
         )
     }
 
-    /// A pod of an indexed job knows its part by label, host name and environment.
+    /// Gives a pod of an indexed Job its completion index, as a label, in its host name and in its environment.
     private func mark(_ pod: inout CoreV1.Pod, index: Int) {
         pod.metadata.annotations[JobLabels.completionIndex] = String(index)
         pod.metadata.labels[JobLabels.completionIndex] = String(index)
@@ -75,9 +75,9 @@ extension JobPass {
 
 /// The failure counts of a Job's completion index before a pod, from the pod's annotations.
 struct IndexFailures: Hashable {
-    /// Those that count towards the limit of the index.
+    /// The failures that count towards the index's limit.
     var counted = 0
-    /// Those that the job's pod failure policy ignores.
+    /// The failures that the Job's pod failure policy ignores.
     var ignored = 0
 
     var total: Int { self.counted + self.ignored }

@@ -29,7 +29,7 @@ extension JobPass {
         return failedIndexes.count + self.succeeded >= Int(spec.completions ?? 0) ? .failedIndexes : nil
     }
 
-    /// Containers that are started again in their pods have the limit of the job's pods.
+    /// True if the container restarts under `restartPolicy: OnFailure` have reached the Job's `backoffLimit`.
     private var hasTooManyRestarts: Bool {
         guard self.job.spec.template.spec.restartPolicy == "OnFailure" else { return false }
         let running = self.pods.all.filter { $0.status.phase == "Running" || $0.status.phase == "Pending" }

@@ -4,9 +4,9 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Wire
 
-/// One look at a job: what is counted, made and deleted, and the status that comes of it.
+/// One reconciliation of a Job: the pods to count, create and delete, and the resulting status.
 struct JobPass {
-    /// Pods that are noted in the status and let go at a time; the rest follows.
+    /// The maximum number of pods that are recorded in the status and lose their finalizer in one pass.
     private static let releasesMax = 500
 
     let job: BatchV1.Job
@@ -20,7 +20,7 @@ struct JobPass {
     /// Failures, those not yet counted included.
     private(set) var failed = 0
     private(set) var completedIndexes: IndexSet
-    /// The indexes that are not tried again; nil where all have one limit together.
+    /// The indexes that are not retried; nil without `backoffLimitPerIndex`.
     private(set) var failedIndexes: IndexSet?
     /// Under `backoffLimitPerIndex`, the last failed pod of each index that has no replacement yet. It is retained
     /// until then, because the replacement continues its failure count.
@@ -48,7 +48,7 @@ struct JobPass {
 
     // MARK: Counting
 
-    /// Makes a count of the pods that were noted before and have been let go since.
+    /// Counts the pods that were recorded as uncounted earlier and have since lost their finalizer.
     private mutating func countReleased() {
         let isReleased = { [pods] (uid: String) in !pods.isHeld(uid) }
         let status = self.updated.status
@@ -94,7 +94,7 @@ struct JobPass {
         }
     }
 
-    /// The end of this pod counts as a failure, if it is one.
+    /// True if a failure of this pod counts against the Job.
     private func counts(_ pod: CoreV1.Pod) -> Bool {
         self.pods.isPart(pod) && self.job.spec.podFailurePolicy?.match(pod)?.action != "Ignore"
     }
@@ -111,12 +111,12 @@ struct JobPass {
         return min(parallelism, max(0, Int(completions) - self.succeeded))
     }
 
-    /// Pods to start, unless there is a pause.
+    /// The number of pods to start, unless the Job is backing off.
     var missing: Int {
         self.wantedActive - self.pods.active.count - (self.pods.areReplacedLate ? self.pods.terminating.count : 0)
     }
 
-    /// Active pods that are too many, or whose part another does or nobody needs.
+    /// The active pods to delete: those beyond the desired number, and those with a duplicate or invalid index.
     var surplus: [CoreV1.Pod] {
         let active = self.pods.active
         let excess = active.count - self.wantedActive
@@ -131,7 +131,7 @@ struct JobPass {
         return needless + order.filter { !uids.contains($0.metadata.uid) }.prefix(max(0, excess - needless.count))
     }
 
-    /// The first indexes that are neither settled nor worked on.
+    /// Returns the lowest indexes that are not completed, failed or running.
     func openIndexes(atMost count: Int) -> [Int] {
         let working = self.pods.active + (self.pods.areReplacedLate ? self.pods.terminating : [])
         let taken = self.completedIndexes.union(self.failedIndexes ?? IndexSet())
@@ -155,7 +155,7 @@ struct JobPass {
                 EventNote(object: self.job, type: .normal, reason: "Suspended", message: "Job suspended")
             )
         } else if wasSuspended {
-            // The deadline is about the time since then.
+            // `activeDeadlineSeconds` counts from the start time.
             self.updated.status.startTime = MetaV1.Time(self.now)
             self.updated.status.set(
                 "Suspended",
@@ -170,7 +170,7 @@ struct JobPass {
         }
     }
 
-    /// Deletes pods that are not needed any more, which is no failure of theirs.
+    /// Deletes pods that are no longer needed, without counting them as failures.
     mutating func dismiss(_ pods: [CoreV1.Pod]) {
         self.dismissed.formUnion(pods.map(\.metadata.uid))
         self.delete(pods)
@@ -193,9 +193,9 @@ struct JobPass {
 
     // MARK: Writing
 
-    /// Puts the writes in order: what is noted must be on record before a pod is let go, and pods that are not to count
-    /// as failures must be let go before they are deleted.
-    /// - Parameter outcome: how the job ends, if that is decided. It is over when no pod is left and all are counted.
+    /// Orders the writes: a pod must be recorded in the status before its finalizer is removed, and a pod that is not
+    /// to count as a failure must lose its finalizer before it is deleted.
+    /// - Parameter outcome: the Job's outcome, if decided. The Job is finished once no pod is left and all are counted.
     mutating func finish(_ outcome: JobOutcome?) {
         if let outcome {
             self.updated.status.set(
@@ -223,7 +223,7 @@ struct JobPass {
         self.result.writes += releases + self.deletions + self.creations
     }
 
-    /// Notes the pods that have ended, and lets them go: all, if the job ends.
+    /// Records the finished pods and removes their finalizers; if the Job is ending, it does so for all pods.
     private mutating func release(_ outcome: JobOutcome?) -> [Write] {
         let known = Set(self.noted.succeeded + self.noted.failed)
         let (dismissed, others) = (
@@ -237,7 +237,7 @@ struct JobPass {
         }.prefix(Self.releasesMax)
         for pod in over where !known.contains(pod.metadata.uid) {
             if pod.status.phase == "Succeeded" {
-                // The index says enough of a pod that has one.
+                // A pod of an indexed Job is tracked by its index instead.
                 if !self.isIndexed { self.noted.succeeded.append(pod.metadata.uid) }
             } else if self.pods.isFailed(pod) || outcome?.isSuccess == false, self.counts(pod) {
                 // What still runs when the job fails, fails with it.

@@ -3,17 +3,17 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Wire
 
-/// A job's pods, sorted by what they mean for it.
+/// A Job's pods, grouped by state.
 ///
-/// A pod that has ended is counted exactly once, whatever crashes when: its uid is noted in the job's status, then its
-/// finalizer is taken off, then the note becomes part of the count.
+/// A finished pod is counted exactly once, even across crashes: its UID is recorded in the Job's status, then its
+/// finalizer is removed, and then the record becomes part of the count.
 struct JobPods {
     let all: [CoreV1.Pod]
-    /// Running, or about to.
+    /// The pods that are running or about to run.
     let active: [CoreV1.Pod]
-    /// With the finalizer still on: not counted yet.
+    /// The pods that still have the tracking finalizer, and so are not counted yet.
     let held: [CoreV1.Pod]
-    /// Pods are replaced only once they have ended: how a pod ended is not known before.
+    /// True if pods are replaced only once they have ended, because their outcome is not known before.
     let areReplacedLate: Bool
 
     private let heldUIDs: Set<String>
@@ -35,13 +35,13 @@ struct JobPods {
 
     func isHeld(_ uid: String) -> Bool { self.heldUIDs.contains(uid) }
 
-    /// The pod has ended without success. One that is deleted before that does the job no more good either.
+    /// True if the pod has failed. A terminating pod also counts as failed, unless pods are replaced late.
     func isFailed(_ pod: CoreV1.Pod) -> Bool {
         if pod.isTerminated || self.areReplacedLate { return pod.status.phase == "Failed" }
         return pod.metadata.deletionTimestamp != nil
     }
 
-    /// The pod does a part of the job that there is.
+    /// True if the pod has a valid completion index, or the Job is not indexed.
     func isPart(_ pod: CoreV1.Pod) -> Bool { self.indexCount == nil || self.index(of: pod) != nil }
 
     /// The completion index of a pod of an indexed job.

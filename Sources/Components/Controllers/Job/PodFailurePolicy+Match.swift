@@ -32,7 +32,7 @@ extension BatchV1.PodFailurePolicy {
 }
 
 extension BatchV1.PodFailurePolicyOnExitCodesRequirement {
-    /// The container has failed with one of the exit codes that are meant.
+    /// True if the container's exit code meets this requirement.
     func isMet(by container: CoreV1.ContainerStatus) -> Bool {
         guard let code = container.state.terminated?.exitCode, code != 0 else { return false }
         if let name = self.containerName, name != container.name { return false }

@@ -1,7 +1,7 @@
 internal import KubernetesAPI
 
 extension BatchV1.SuccessPolicy {
-    /// The place of the first rule that is met once `completed` indexes have succeeded.
+    /// Returns the index of the first rule that the `completed` indexes satisfy.
     func match(_ completed: IndexSet, completions: Int) -> Int? {
         self.rules.firstIndex { rule in
             let count = rule.succeededCount.map { Int($0) } ?? .max

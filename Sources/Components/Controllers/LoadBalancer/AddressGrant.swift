@@ -13,7 +13,7 @@ struct AddressGrant {
     var addresses: [IPAddress] = []
     var problems: [String] = []
 
-    /// The write that has the Service's status say so; nil if it does.
+    /// Returns the write that records the grant in the Service's status; nil if the status is up to date.
     func write(now: Instant) -> Write? {
         var updated = self.service
         updated.status.loadBalancer.ingress = self.addresses.map(self.ingress)
@@ -51,7 +51,7 @@ struct AddressGrant {
         return condition
     }
 
-    /// In the words of Kubernetes' service controller.
+    /// Returns the event for this grant, in the wording of Kubernetes' service controller.
     private func event(after former: MetaV1.Condition?, problems: String) -> EventNote? {
         func note(_ reason: String, _ message: String) -> EventNote {
             EventNote(

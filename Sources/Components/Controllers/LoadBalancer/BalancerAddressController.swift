@@ -9,7 +9,7 @@ internal import Wire
 package struct BalancerAddressController: Controller {
     /// The addresses that are given out.
     package enum Supply: Hashable, Sendable {
-        /// None: those that were given out before are taken back.
+        /// No addresses are assigned, and those assigned earlier are withdrawn.
         case off
         case nodes
         case pool(AddressPool)
@@ -62,7 +62,7 @@ package struct BalancerAddressController: Controller {
         let isOurs = { (service: CoreV1.Service) in
             self.supply != .off && service.spec.type == "LoadBalancer" && service.spec.loadBalancerClass == nil
         }
-        // The sort is stable: Services of one second stay in the order of their names.
+        // The sort is stable, so Services created in the same second stay in the order of their names.
         let ours = exposed.filter(isOurs)
             .sorted { $0.metadata.creationTimestamp.instant < $1.metadata.creationTimestamp.instant }
         let nodes = world.list(CoreV1.Node.self).map(BalancerNode.init)

@@ -3,10 +3,10 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Wire
 
-/// Gives a Service the addresses of the nodes on which all its ports are free. A port is one Service's in the whole
-/// cluster; a node's own listeners and its pods' host ports come first.
+/// Gives a Service the addresses of the nodes on which all its ports are free. Each port belongs to one Service in the
+/// whole cluster; a node's own listeners and its pods' host ports take precedence.
 struct NodeAddressGrants {
-    /// Each address is a rule on every node, and a line in the Service.
+    /// The maximum number of nodes per Service: each address costs a rule on every node and an entry in the Service.
     private static let nodesMax = 64
 
     /// Pods by their host ports: `80/TCP on node-1`.
@@ -31,7 +31,7 @@ struct NodeAddressGrants {
         }
         for service in self.exposed {
             for port in service.spec.ports where port.nodePort != 0 {
-                // A Service's own node port leads where its port does, if they are the same.
+                // A Service's node port does not conflict with its own port of the same number.
                 let user = port.nodePort == port.port ? service.title : "\(service.title) as a node port"
                 users["\(port.nodePort)/\(port.protocol)"] = user
             }

@@ -6,9 +6,9 @@ internal import KubernetesClient
 internal import RPC
 internal import Wire
 
-/// The provisioning of one claim whose class is the local driver's. Pure.
+/// The provisioning of one PVC whose StorageClass uses the local driver. Pure.
 struct ClaimProvisioning: Sendable {
-    /// A new node is Ready a moment before its driver has registered.
+    /// The time allowed for a new node's driver to register, because the node is Ready a moment earlier.
     private static let registrationTime = Duration.seconds(60)
 
     let claim: CoreV1.PersistentVolumeClaim
@@ -55,7 +55,7 @@ struct ClaimProvisioning: Sendable {
         return self.rescheduled(obstacle)
     }
 
-    /// For `Immediate` binding. The choice is written down, so that a second attempt goes to the same node.
+    /// Selects a node for `Immediate` binding. The choice is recorded, so that a retry goes to the same node.
     private func selectNode() -> Reconciliation {
         let allowed = self.storageClass.allowedTopologies
         let nodes = self.world.list(CoreV1.Node.self).filter { node in
@@ -73,7 +73,7 @@ struct ClaimProvisioning: Sendable {
         self.patch(["annotations": [VolumeAnnotation.selectedNode: node]])
     }
 
-    /// Without the annotation the scheduler chooses anew.
+    /// Reports a failure and removes the selected node annotation, so that the scheduler chooses again.
     private func rescheduled(_ reason: String) -> Reconciliation {
         var result = self.failed(reason)
         result.writes = [self.select(nil)]
@@ -109,7 +109,7 @@ struct ClaimProvisioning: Sendable {
                 return self.failed(prefix + "snapshot \(name) is not Ready")
             }
             return Reconciliation(reading: ObjectKey(name: bound), in: SnapshotContract.contents) { json in
-                // The content has to name the snapshot, too: a tenant could else restore any other's.
+                // The content must also name the snapshot, or a tenant could restore any other tenant's snapshot.
                 guard let content = json.map(SnapshotObject.init), content.isOfLocalDriver,
                     content.referenceUID == snapshot.metadata.uid, let handle = content.handle
                 else { return self.failed(prefix + "snapshot in dataSource not bound or invalid") }
@@ -180,7 +180,7 @@ struct ClaimProvisioning: Sendable {
         }
     }
 
-    /// Nothing in it comes from the node's answer, which could name another's volume or node.
+    /// Builds the PV. Nothing in it comes from the node's answer, which could name another tenant's volume or node.
     private func volume(on node: String) -> CoreV1.PersistentVolume {
         let requirement = CoreV1.NodeSelectorRequirement {
             ($0.key, $0.operator, $0.values) = (CSI.LocalDriver.nodeKey, "In", [node])

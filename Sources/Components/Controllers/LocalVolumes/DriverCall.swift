@@ -9,7 +9,7 @@ internal import Wire
 extension Reconciliation {
     /// A decision that waits for a call of the Controller service of a node's driver. The call goes through the API
     /// server and the node's kubelet, so that a node needs no right to read claims or to write volumes. CSI's calls are
-    /// idempotent, which lets them be inquired.
+    /// idempotent, so they can be made as inquiries.
     init<Request, Response>(
         calling method: RPCMethod<Request, Response>,
         _ request: Request,
@@ -34,14 +34,14 @@ extension Reconciliation {
         }
     }
 
-    /// A failure that is told in a warning, and tried again with backoff.
+    /// A failure that is reported in a warning event, and retried with backoff.
     init(failing object: CoreV1.ObjectReference, reason: String, _ message: String) {
         self.init()
         self.events = [EventNote(object: object, type: .warning, reason: reason, message: message)]
         self.failure = message
     }
 
-    /// A new look in a moment: the driver is still at work.
+    /// A reconciliation that is repeated shortly, because the driver is still working.
     init(pollingAfter now: Instant) {
         self.init()
         self.requeueAt = now + .seconds(2)
@@ -80,7 +80,7 @@ extension Reconciliation {
 }
 
 extension GRPCStatus {
-    /// True if the operation may be going on, and is to be asked for again.
+    /// True if the operation may still be in progress, so that the call should be repeated.
     var isUnderWay: Bool { self.code == .aborted || self.code == .deadlineExceeded }
 
     /// The text that the events of CSI's sidecars carry.

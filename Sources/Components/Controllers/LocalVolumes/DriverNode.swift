@@ -30,7 +30,7 @@ enum DriverNode: Hashable, Sendable {
         }
     }
 
-    /// A watch that makes work when the state of a node changes, and none for its heartbeats.
+    /// Returns a watch that queues work when a node's state changes, but not for its heartbeats.
     static func watch<Key>(_ keys: @escaping @Sendable (_ node: String, borrowing World) -> [Key]) -> Watch<Key> {
         Watch(CoreV1.Node.resource) { change, world in
             let states = [change.old, change.new].map { DriverNode($0.map(CoreV1.Node.init(underlying:))) }
@@ -39,7 +39,7 @@ enum DriverNode: Hashable, Sendable {
     }
 }
 
-/// The place of a volume or a snapshot of the local driver.
+/// The location of a volume or a snapshot of the local driver.
 struct LocalHandle: Hashable, Sendable {
     var node: String
     /// The driver's ID for it.

@@ -6,12 +6,12 @@ internal import KubernetesClient
 internal import RPC
 internal import Wire
 
-/// The external-provisioner of the local driver: makes a volume for each claim that the binder has left to it.
+/// The external-provisioner of the local driver: creates a volume for each PVC that the binder hands to it.
 struct LocalVolumeProvisioner: Controller {
     static let name = "local-volume-provisioner"
     static let eventSource = CSI.LocalDriver.name
-    /// Holds a claim while a copy is made for it, so that one which is deleted meanwhile leaves no data behind. The
-    /// annotation of the same name has the node.
+    /// The finalizer that holds a PVC while a copy is made for it, so that deleting it meanwhile leaves no data behind.
+    /// The annotation of the same name holds the node's name.
     static let copying = "local.martlet.io/copying"
 
     var watches: [Watch<ObjectKey>] {

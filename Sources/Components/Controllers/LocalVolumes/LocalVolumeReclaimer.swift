@@ -35,13 +35,13 @@ struct LocalVolumeReclaimer: Controller {
         // Without the finalizer the data are gone, or somebody wants them to stay.
         if isDeleting, !volume.metadata.finalizers.contains(Self.finalizer) { return Reconciliation() }
         let node = DriverNode(named: handle.node, world)
-        // A node that was deleted may come back with its disk; so it takes somebody's word to forget the data.
+        // A deleted node may come back with its disk, so the data are given up only if somebody deletes the PV.
         if node == .gone, isDeleting { return Self.hold(volume, false) }
         if let obstacle = node.obstacle(handle.node) { return Self.failed(volume, obstacle) }
         return Self.confirmingRelease(of: volume) { Self.delete(volume, handle, now: now) }
     }
 
-    /// Asks the server first: caches may lack a claim, or a policy that was changed to `Retain` just now.
+    /// Confirms the release with the server before deleting: caches may lack a PVC, or a recent change to `Retain`.
     private static func confirmingRelease(
         of volume: CoreV1.PersistentVolume,
         then delete: @escaping @Sendable () -> Reconciliation

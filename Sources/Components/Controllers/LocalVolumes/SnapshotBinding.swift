@@ -11,7 +11,8 @@ struct SnapshotBinding: Sendable {
     let world: World
     let now: Instant
 
-    /// Never from the status or an annotation, which its owner could point at another's content.
+    /// The content's name. It never comes from the status or an annotation, which the snapshot's owner could point at
+    /// another tenant's content.
     var contentName: String {
         self.snapshot.source("volumeSnapshotContentName") ?? "snapcontent-\(self.snapshot.metadata.uid)"
     }
@@ -180,7 +181,7 @@ struct SnapshotBinding: Sendable {
     }
 
     private func failed(_ reason: String, _ message: String) -> Reconciliation {
-        // It may be another controller's, whose complaint is not to be overwritten.
+        // The snapshot may belong to another controller, whose error must not be overwritten.
         guard self.isAdopted || self.snapshot.errorMessage == nil else { return Reconciliation(failure: message) }
         return self.snapshot.failing(in: SnapshotContract.snapshots, reason: reason, message, now: self.now)
     }

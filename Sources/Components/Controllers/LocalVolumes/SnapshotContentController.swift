@@ -39,7 +39,7 @@ extension SnapshotContentController {
         let world: World
         let now: Instant
 
-        /// The snapshot's place; nil until the node of its volume is written down, which outlasts the volume.
+        /// The snapshot's location; nil until its volume's node is recorded, in an annotation that outlasts the volume.
         private var handle: LocalHandle? {
             if let given = self.content.source("snapshotHandle") { return LocalHandle(snapshotHandle: given) }
             let node = self.content.metadata.annotations[CSI.LocalDriver.nodeKey]
@@ -114,7 +114,7 @@ extension SnapshotContentController {
             return Reconciliation(self.content.settingStatus(status, in: SnapshotContract.contents))
         }
 
-        /// A content that is deleted before its snapshot stays as long as that.
+        /// Deletes the content only once its VolumeSnapshot is gone or being deleted.
         private func deleteOnceUnbound() -> Reconciliation {
             guard let uid = self.content.referenceUID,
                 self.content.metadata.annotations[SnapshotContract.beingDeleted] == nil

@@ -65,10 +65,10 @@ struct SnapshotObject: Sendable {
         return [Write(.patchCustomStatus(resource, self.key, patch)).tolerating(.notFound)]
     }
 
-    /// A failure that its status and an event tell, and that is tried again.
+    /// Reports a failure in the object's status and in an event, and retries.
     func failing(in resource: GroupVersionResource, reason: String, _ message: String, now: Instant) -> Reconciliation {
         var result = Reconciliation(failing: self.reference, reason: reason, message)
-        // Not for other numbers in the same complaint: each write brings the next attempt on at once.
+        // A message that differs only in numbers is not written, because each write triggers the next attempt at once.
         guard self.errorMessage?.filter(\.isLetter) != message.filter(\.isLetter) else { return result }
         let time = TimeText.encode(seconds: now.secondsSinceEpoch)
         let error: JSONValue = ["time": .string(time), "message": .string(message)]

@@ -1,6 +1,6 @@
 internal import KubernetesAPI
 
 extension CoreV1.Namespace {
-    /// Objects can be made in it.
+    /// True if objects can be created in the namespace.
     var isActive: Bool { self.metadata.deletionTimestamp == nil && self.status.phase != "Terminating" }
 }

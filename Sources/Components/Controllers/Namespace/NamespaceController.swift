@@ -4,7 +4,7 @@ package import KubernetesAPI
 package import KubernetesClient
 internal import Wire
 
-/// Empties namespaces that are being deleted, and then lets them go.
+/// Empties namespaces that are being deleted, and then removes their finalizer.
 package struct NamespaceController: Controller {
     package static let name = "namespace-controller"
     static let finalizer = "kubernetes"
@@ -15,7 +15,7 @@ package struct NamespaceController: Controller {
 
     /// Makes the controller for all resources that the server serves.
     package init(resources: ResourceRegistry = .builtIn) {
-        // Pods last, so that what would make new ones is gone before them; events after all that tells of itself.
+        // Pods are deleted after the controllers that would recreate them, and events after everything that emits them.
         let late = [CoreV1.Pod.resource, CoreV1.Event.resource]
         self.contents =
             resources.resources
@@ -48,7 +48,7 @@ package struct NamespaceController: Controller {
         }
         let isFirstPass = namespace.status.conditions.isEmpty
         guard isFirstPass || remaining.isEmpty else { return self.wait(namespace, for: remaining, now: now) }
-        // The informers may not have seen yet what was made last, so the server is asked before the end.
+        // The informers may lack the newest objects, so the server is asked before the finalizer is removed.
         var result = Reconciliation(contents.map { Write(.deleteAll($0, namespace: key.name)) })
         if remaining.isEmpty {
             result.writes += contents.map { Write(.requireNone($0, namespace: key.name)) }
@@ -63,7 +63,8 @@ package struct NamespaceController: Controller {
         return result
     }
 
-    /// Everything has been told to go; some of it takes its time.
+    /// Reports the remaining objects in the namespace's status, deletes any that are not being deleted yet, and
+    /// requeues.
     private func wait(
         _ namespace: CoreV1.Namespace,
         for remaining: [(GroupVersionResource, [MetaV1.ObjectMeta])],
@@ -91,7 +92,7 @@ package struct NamespaceController: Controller {
 }
 
 extension ResourceDefinition {
-    /// Not another view of objects that a resource shows already, such as events of `events.k8s.io`.
+    /// True unless the resource is another view of objects that are already served, such as `events.k8s.io` events.
     var isPrimary: Bool {
         self.storageVersion == self.apiVersion || self.group == "apiextensions.k8s.io"
     }

@@ -1,14 +1,14 @@
 package import Core
 
-/// Hands out equal parts of a network, the lowest free first.
+/// Allocates equal subnets of a network, the lowest free one first.
 package struct CIDRPool: Hashable, Sendable {
-    /// The parts that are looked at, of a network that has more.
+    /// The maximum number of subnets that are considered.
     private static let partsMax = 1 << 16
 
     private let range: CIDR
     private let partBits: Int
 
-    /// A pool over `range` of parts with a mask of `partBits`; nil where that makes no sense.
+    /// Creates a pool of subnets of `range` with the prefix length `partBits`; nil if that length does not fit.
     package init?(range: CIDR, partBits: Int) {
         guard range.prefixLength >= 8, range.prefixLength <= partBits, partBits <= range.family.bits - 2 else {
             return nil
@@ -17,7 +17,7 @@ package struct CIDRPool: Hashable, Sendable {
         self.partBits = partBits
     }
 
-    /// The lowest part that is not among `taken`; nil when there is none left.
+    /// Returns the lowest subnet that is not among `taken`; nil when there is none left.
     package func free(taken: Set<CIDR>) -> CIDR? {
         for index in 0..<Self.partsMax {
             guard let part = self.range.subnet(at: index, prefixLength: self.partBits) else { break }
@@ -28,8 +28,8 @@ package struct CIDRPool: Hashable, Sendable {
 }
 
 extension CIDR {
-    /// The mask of each node's part of this range of pod IPs: /24 or /64, as in Kubernetes. Of a single /64 or less,
-    /// which is all that many sites have, the parts are smaller.
+    /// The prefix length of each node's subnet of this pod CIDR: /24 or /64, as in Kubernetes. An IPv6 range of a
+    /// single /64 or less, which is all that many sites have, gets smaller subnets.
     package var nodeMaskSize: Int {
         if self.family == .ipv4 { return max(24, self.prefixLength) }
         return self.prefixLength < 64 ? 64 : max(self.prefixLength, min(self.prefixLength + 16, 120))

@@ -21,7 +21,7 @@ struct NodeHealth {
 
     var ready: CoreV1.NodeCondition? { self.node.status.conditions.first { $0.type == "Ready" } }
 
-    /// The node with what nobody vouches for any more marked so; nil where all is marked.
+    /// Returns the node with the kubelet's conditions set to `Unknown`; nil if they all are already.
     func silenced(now: Instant) -> CoreV1.Node? {
         var silenced = self.node
         for type in Self.vouched {
@@ -48,17 +48,17 @@ struct NodeHealth {
         return silenced == self.node ? nil : silenced
     }
 
-    /// The taints that make a node lose its pods for its silence, or for what it says of itself.
+    /// The keys of the taints that evict pods from a node that is not ready or unreachable.
     static let evicting: Set<String> = ["node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable"]
 
-    /// The node is losing its pods, those that tolerate it in a while.
+    /// True if the node has an evicting `NoExecute` taint. Pods that tolerate it for a while are evicted later.
     var isEvicting: Bool {
         self.node.spec.taints.contains { $0.effect == "NoExecute" && Self.evicting.contains($0.key) }
     }
 
-    /// The node's taints as its conditions ask for; those that are not this controller's stay, and the times of those
-    /// that stay too.
-    /// - Parameter evicts: a node that is not ready loses its pods.
+    /// Returns the taints that the node's conditions call for. Other controllers' taints, and the timestamps of
+    /// unchanged ones, are kept.
+    /// - Parameter evicts: true if a node that is not ready also gets the `NoExecute` taint.
     func taints(evicts: Bool, now: Instant) -> [CoreV1.Taint] {
         var wanted: [(key: String, effect: String)] = []
         if self.ready?.status != "True" {

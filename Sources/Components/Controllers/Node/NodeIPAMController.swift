@@ -4,15 +4,15 @@ internal import KubernetesAPI
 package import KubernetesClient
 internal import Wire
 
-/// Gives every node its part of each network that pods' addresses are from.
+/// Assigns every node a pod CIDR from each of the cluster's pod networks.
 package struct NodeIPAMController: Controller {
     package static let name = "node-ipam-controller"
-    /// All nodes share one key, so that no part is given out twice.
+    /// All nodes share one key, so that no subnet is given out twice.
     private static let key = ObjectKey(name: "nodes")
 
     private let pools: [CIDRPool]
 
-    /// Makes the controller that hands out parts of `pools`, one per IP family.
+    /// Creates the controller that allocates subnets from `pools`, one per IP family.
     package init(pools: [CIDRPool]) {
         self.pools = pools
     }

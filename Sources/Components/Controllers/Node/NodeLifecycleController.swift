@@ -4,8 +4,8 @@ internal import KubernetesAPI
 package import KubernetesClient
 internal import Wire
 
-/// Notices nodes that have fallen silent, and taints nodes by their conditions: at a limited rate where pods go for it,
-/// and not at all where no node of the cluster is ready.
+/// Detects nodes whose heartbeats have stopped, and taints nodes by their conditions. Taints that evict pods are
+/// rate-limited, and are not set at all while no node of the cluster is ready.
 package struct NodeLifecycleController: Controller {
     package static let name = "node-controller"
     static let leaseNamespace = "kube-node-lease"
@@ -51,7 +51,7 @@ package struct NodeLifecycleController: Controller {
                 reason: "NodeNotReady",
                 message: "Node \(key.name) status is now: NodeNotReady"
             )
-            // The watch may be what is silent, so the server is asked once more.
+            // The silence may be the watch's rather than the node's, so the server is asked once more.
             let version = lease?.metadata.resourceVersion ?? ""
             result.writes.append(Write(.requireVersion(CoordinationV1.Lease.resource, leaseKey, version)))
             // The taints follow from the conditions when these have been written.
@@ -60,7 +60,7 @@ package struct NodeLifecycleController: Controller {
         }
         let taints = health.taints(evicts: self.evicts(health, in: zone, now: now), now: now)
         if taints != node.spec.taints {
-            // The pods' turn comes when this has been written.
+            // The pods are handled once the taints have been written.
             var updated = node
             updated.spec.taints = taints
             result.writes = [.update(updated).tolerating(.notFound)]
@@ -76,8 +76,8 @@ package struct NodeLifecycleController: Controller {
         return self.monitor.admitEviction(in: zone, isUnderWay: health.isEvicting, now: now)
     }
 
-    /// Pods of a node that nobody hears of are not served to, whatever their last word was. A kubelet that speaks knows
-    /// better.
+    /// Marks the pods of an unreachable node as not ready, so that they get no traffic. The kubelet corrects that when
+    /// it is back.
     private static func markPodsNotReady(_ node: CoreV1.Node, _ world: borrowing World, now: Instant) -> [Write] {
         let key = ObjectKey(node.metadata)
         let marks = world.list(CoreV1.Pod.self, by: .nodeName, key.name).filter(\.isReady).map { pod in
@@ -89,7 +89,7 @@ package struct NodeLifecycleController: Controller {
             let event = EventNote(object: pod, type: .warning, reason: "NodeNotReady", message: "Node is not ready")
             return Write(.updateStatus(updated.underlying), onSuccess: event).tolerating(.notFound)
         }
-        // The kubelet may have spoken since, of its pods first.
+        // The kubelet may have reported since, starting with its pods.
         let isStillSilent = Write(.requireVersion(CoreV1.Node.resource, key, node.metadata.resourceVersion))
         return marks.isEmpty ? [] : [isStillSilent] + marks
     }

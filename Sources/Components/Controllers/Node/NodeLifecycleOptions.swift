@@ -6,13 +6,13 @@ package struct NodeLifecycleOptions: Sendable {
     package var monitorGracePeriod = Duration.seconds(50)
     /// Grace period for a new node's first heartbeat (`--node-startup-grace-period`).
     package var startupGracePeriod = Duration.seconds(60)
-    /// Nodes of a zone that may lose their pods in a second (`--node-eviction-rate`).
+    /// The number of nodes per second and zone whose pods may be evicted (`--node-eviction-rate`).
     package var evictionRate = 0.1
-    /// The same of a zone where many nodes are not ready (`--secondary-node-eviction-rate`).
+    /// The eviction rate in an unhealthy zone (`--secondary-node-eviction-rate`).
     package var secondaryEvictionRate = 0.01
-    /// The part of a zone's nodes that is many (`--unhealthy-zone-threshold`).
+    /// The fraction of NotReady nodes that makes a zone unhealthy (`--unhealthy-zone-threshold`).
     package var unhealthyZoneThreshold = 0.55
-    /// Up to so many nodes, none of such a zone loses its pods (`--large-cluster-size-threshold`).
+    /// The node count up to which an unhealthy zone has no evictions at all (`--large-cluster-size-threshold`).
     package var largeClusterSizeThreshold = 50
 
     /// The defaults.

@@ -7,12 +7,12 @@ internal import Wire
 /// Node heartbeats as observed by this process. Other machines' clocks are not compared: a heartbeat or a taint counts
 /// from the moment it was first seen here.
 ///
-/// After a break in which this process saw nothing it knows nothing: all counts from its return. A node controller that
+/// After a gap in which this process observed nothing, all times count from the end of the gap. A node controller that
 /// was suspended must not blame the nodes.
 ///
 /// State: `Mutex`.
 package final class NodeMonitor: Sendable {
-    /// A node's own words that change while it lives.
+    /// A node's heartbeat timestamps, from its Lease and its status.
     private struct Sign: Hashable {
         var renewal: MetaV1.MicroTime?
         var heartbeat: MetaV1.Time?
@@ -21,7 +21,7 @@ package final class NodeMonitor: Sendable {
     private struct State {
         var vigil: Vigil
         var signs: [String: (sign: Sign, seenAt: Instant)] = [:]
-        /// Since when nodes have had their taints of effect `NoExecute`, by node and `name(of:)`.
+        /// The time at which each `NoExecute` taint was first seen, by node and `name(of:)`.
         var taints: [String: [String: Instant]] = [:]
         var isClusterDisrupted = false
         /// The earliest time, per zone, at which the next node's pods may be evicted.
@@ -35,7 +35,7 @@ package final class NodeMonitor: Sendable {
     /// A monitor that has seen nothing.
     package init(_ options: NodeLifecycleOptions = NodeLifecycleOptions()) {
         self.options = options
-        // Nodes are looked at once in a period.
+        // Nodes are checked once per period.
         let vigil = Vigil(gapMax: options.monitorPeriod * 2, now: Instant(nanosecondsSinceEpoch: 0))
         self.state = Mutex(State(vigil: vigil))
     }
@@ -43,10 +43,10 @@ package final class NodeMonitor: Sendable {
     /// Serializes the reconciles that report here: an older snapshot would bring back a taint or a node that is gone.
     func withTurn(_ decide: () -> Reconciliation) -> Reconciliation { self.turn.withLock { _ in decide() } }
 
-    /// Since when this process has watched without a break.
+    /// Returns the time since which this process has been observing without a gap.
     func watchingSince(now: Instant) -> Instant { self.look(now: now) { $0.vigil.start } }
 
-    /// Since when nothing new was heard of a node.
+    /// Returns the time since which no new heartbeat of a node has been seen.
     func silentSince(_ node: CoreV1.Node, _ lease: CoordinationV1.Lease?, now: Instant) -> Instant {
         let ready = node.status.conditions.first { $0.type == "Ready" }
         let sign = Sign(renewal: lease?.spec.renewTime, heartbeat: ready?.lastHeartbeatTime)
@@ -60,7 +60,7 @@ package final class NodeMonitor: Sendable {
         }
     }
 
-    /// A node's object is gone.
+    /// Forgets a node that was deleted.
     func forget(_ node: String) {
         self.state.withLock { state in
             state.signs[node] = nil
@@ -68,7 +68,7 @@ package final class NodeMonitor: Sendable {
         }
     }
 
-    /// Since when a node has a taint. One that is not ready and then falls silent is given no more time for that.
+    /// Returns the time since which a node has had a taint. A change from not-ready to unreachable does not restart it.
     func taintedSince(_ taint: CoreV1.Taint, of node: CoreV1.Node, now: Instant) -> Instant {
         self.look(now: now) { state in
             Self.readTaints(of: node, &state, now: now)
@@ -87,7 +87,7 @@ package final class NodeMonitor: Sendable {
         NodeHealth.evicting.contains(taint.key) ? "" : taint.key
     }
 
-    /// Notes whether no node of the cluster is ready. Once the first is again, the others have a while to follow.
+    /// Records whether all nodes are not ready. Once one is ready again, the others get a grace period to follow.
     func note(isClusterDisrupted: Bool, now: Instant) {
         self.look(now: now) { state in
             if state.isClusterDisrupted, !isClusterDisrupted { state.vigil.restart(now: now) }
@@ -96,7 +96,7 @@ package final class NodeMonitor: Sendable {
     }
 
     /// True if the pods of a NotReady node in this zone may be evicted now.
-    /// - Parameter isUnderWay: it is losing them already. If not, and it may, that counts against the zone's rate.
+    /// - Parameter isUnderWay: true if eviction has already begun. A new eviction counts against the zone's rate.
     func admitEviction(in zone: NodeZone, isUnderWay: Bool, now: Instant) -> Bool {
         self.look(now: now) { state in
             if isUnderWay { return !zone.isClusterDisrupted }
@@ -109,7 +109,7 @@ package final class NodeMonitor: Sendable {
         }
     }
 
-    /// Every use is a sign that this process is at work. After a break nothing that it knew counts.
+    /// Runs `body` on the state, and records that this process is active. After a gap, earlier observations are void.
     private func look<R: Sendable>(now: Instant, _ body: (inout State) -> R) -> R {
         self.state.withLock { state in
             if state.vigil.look(now: now) { state = State(vigil: state.vigil) }

@@ -9,7 +9,7 @@ struct NodeZone {
     /// A zone's disruption state, by its share of NotReady nodes.
     enum State { case normal, partialDisruption, fullDisruption }
 
-    /// Nodes that do not count, as virtual ones.
+    /// The label of nodes that do not count towards a zone's disruption, such as virtual ones.
     private static let exclusionLabel = "node.kubernetes.io/exclude-disruption"
 
     /// Nodes by whether they are ready, of the whole cluster and of each zone.
@@ -36,7 +36,7 @@ struct NodeZone {
     let name: String
     private let ready: Int
     private let unready: Int
-    /// No node of the cluster is ready: the fault is the control plane's, and nobody is to lose pods for it.
+    /// True if no node of the cluster is ready. The control plane is then at fault, so no pods are evicted.
     let isClusterDisrupted: Bool
 
     /// The zone of a node.
@@ -57,11 +57,11 @@ struct NodeZone {
         return self.unready > 2 && part >= options.unhealthyZoneThreshold ? .partialDisruption : .normal
     }
 
-    /// Nodes that may lose their pods in a second.
+    /// Returns the number of nodes per second whose pods may be evicted.
     func evictionRate(_ options: NodeLifecycleOptions) -> Double {
         if self.isClusterDisrupted { return 0 }
         switch self.state(options) {
-        // A zone that is lost as a whole is given up like single nodes.
+        // A zone that is completely down is evicted at the normal rate.
         case .normal, .fullDisruption: return options.evictionRate
         case .partialDisruption:
             let isLarge = self.ready + self.unready > options.largeClusterSizeThreshold

@@ -5,8 +5,8 @@ package import KubernetesClient
 internal import Synchronization
 internal import Wire
 
-/// The pod garbage collector: removes pods that have no kubelet any more that would, and the oldest of those that have
-/// ended when there are too many.
+/// The pod garbage collector: deletes pods that have no kubelet left to do so, and the oldest terminated pods when
+/// there are too many.
 package struct PodGarbageController: Controller {
     package static let name = "pod-garbage-collector-controller"
     /// The quarantine time before a missing node's pods count as orphaned: the node may only be re-registering.
@@ -19,7 +19,7 @@ package struct PodGarbageController: Controller {
         CoreV1.Pod(underlying: message).isTerminated ? [""] : []
     }
 
-    /// For how long nodes have been missing that pods are bound to, by their names.
+    /// Tracks how long the missing nodes that pods are bound to have been gone, by node name.
     private final class Absences: Sendable {
         let vigils = Mutex<[String: Vigil]>([:])
     }
@@ -27,8 +27,9 @@ package struct PodGarbageController: Controller {
     private let terminatedPodThreshold: Int
     private let absences = Absences()
 
-    /// Makes the controller.
-    /// - Parameter terminatedPodThreshold: pods that have ended and may stay (`--terminated-pod-gc-threshold`); 0: all.
+    /// Creates the controller.
+    /// - Parameter terminatedPodThreshold: the number of terminated pods to keep (`--terminated-pod-gc-threshold`); 0
+    ///   keeps all.
     package init(terminatedPodThreshold: Int) {
         self.terminatedPodThreshold = terminatedPodThreshold
     }
@@ -68,7 +69,7 @@ package struct PodGarbageController: Controller {
 
     // MARK: Pods that are being deleted
 
-    /// A pod that was never bound, or whose node somebody has declared out of service, has nobody who stops it.
+    /// Deletes a terminating pod that no kubelet will stop: it was never bound, or its node is marked out of service.
     private func collectTerminating(_ key: ObjectKey, _ world: borrowing World) -> Reconciliation {
         guard let pod = world.get(CoreV1.Pod.self, key), pod.metadata.isDeleting else { return Reconciliation() }
         if !pod.spec.nodeName.isEmpty {
@@ -117,7 +118,7 @@ package struct PodGarbageController: Controller {
         let count = world[CoreV1.Pod.resource].count(by: Self.terminated.name, "")
         guard self.terminatedPodThreshold > 0, count > self.terminatedPodThreshold else { return Reconciliation() }
         let pods = world.list(CoreV1.Pod.self, by: Self.terminated, "").sorted { left, right in
-            // Evicted ones say least; what a controller has made is looked at longest.
+            // Evicted pods are the least informative, so they go first, and then the oldest.
             let isEvicted = (left.status.reason == "Evicted", right.status.reason == "Evicted")
             if isEvicted.0 != isEvicted.1 { return isEvicted.0 }
             let ages = (left.metadata.creationTimestamp.instant, right.metadata.creationTimestamp.instant)
@@ -128,13 +129,13 @@ package struct PodGarbageController: Controller {
         return result
     }
 
-    /// Deletes a pod without its kubelet, as a failed one if it has not ended. What is refused does not hold up others.
+    /// Force-deletes a pod, after marking it as failed if it has not ended. A rejected write does not block other pods.
     private static func remove(_ pod: CoreV1.Pod, _ condition: CoreV1.PodCondition? = nil) -> [Write] {
         var writes: [Write] = []
         if !pod.isTerminated {
             writes.append(.mark(pod, isFailed: true, condition).tolerating(.forbidden, .invalid, .internalError))
         }
-        // Whoever holds it by a finalizer has been told.
+        // A pod that is already force-deleted and only held by finalizers needs no second deletion.
         let isHeld = pod.metadata.deletionGracePeriodSeconds == 0 && !pod.metadata.finalizers.isEmpty
         if !isHeld {
             let deletion = Write.delete(pod, gracePeriodSeconds: 0)
@@ -147,7 +148,7 @@ package struct PodGarbageController: Controller {
 extension PodGarbageController {
     /// A work item of the pod garbage collector.
     package enum Key: Hashable, Comparable, Sendable {
-        /// A pod that is being deleted, perhaps without anybody who stops it.
+        /// A terminating pod that may have no kubelet to stop it.
         case pod(ObjectKey)
         /// The pods of a node that may be gone.
         case node(String)

@@ -9,7 +9,7 @@ internal import Wire
 package struct TaintEvictionController: Controller {
     package static let name = "taint-eviction-controller"
 
-    /// Pods that are to go in a while: who looks at them is told when they may stay.
+    /// The pods that are scheduled for eviction, tracked so that a cancellation can be reported.
     private final class ScheduledEvictions: Sendable {
         let pods = Mutex<Set<ObjectKey>>([])
     }
@@ -68,7 +68,7 @@ package struct TaintEvictionController: Controller {
             reason: "TaintManagerEviction",
             message: "Marking for deletion Pod \(key)"
         )
-        // The taint may have been taken away since, and the watch not have told of it.
+        // The taint may have been removed since, without the watch having reported it yet.
         let nodeKey = ObjectKey(node.metadata)
         result.writes = [
             Write(.requireVersion(CoreV1.Node.resource, nodeKey, node.metadata.resourceVersion)),
@@ -81,7 +81,7 @@ package struct TaintEvictionController: Controller {
     private func evictionTime(_ pod: CoreV1.Pod, on node: CoreV1.Node, now: Instant) -> Instant? {
         let taints = node.spec.taints.filter { $0.effect == "NoExecute" }
         guard !taints.isEmpty else { return nil }
-        // After a break the node has to be heard first.
+        // After a gap in observation, the node first gets a grace period to report.
         let vigilant = self.monitor.watchingSince(now: now) + self.monitor.options.monitorGracePeriod
         let binding = pod.condition("PodScheduled")?.lastTransitionTime ?? pod.metadata.creationTimestamp
         let arrival = binding.instant.happened(by: now)

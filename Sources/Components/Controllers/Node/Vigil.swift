@@ -1,11 +1,11 @@
 internal import Core
 
-/// Since when this process has watched something without a break.
+/// Tracks since when this process has been observing something without a gap.
 ///
-/// What happens while a process is suspended, or does not get to run, it does not see. So nothing may be concluded from
-/// what it knows before it has watched for long enough once more.
+/// A process misses what happens while it is suspended or starved. After such a gap it must observe for long enough
+/// again before it draws conclusions.
 struct Vigil {
-    /// Looks that lie further apart leave a break.
+    /// The longest time between two observations that does not count as a gap.
     private let gapMax: Duration
     private(set) var start: Instant
     private var lastLook: Instant
@@ -16,8 +16,8 @@ struct Vigil {
         self.lastLook = now
     }
 
-    /// Looks again. After a break, and when the clock was set, the vigil begins anew.
-    /// - Returns: whether it does.
+    /// Records an observation. After a gap, or if the clock was changed, the tracking starts over.
+    /// - Returns: true if it started over.
     @discardableResult
     mutating func look(now: Instant) -> Bool {
         let gap = now - self.lastLook
@@ -25,11 +25,11 @@ struct Vigil {
             self = Vigil(gapMax: self.gapMax, now: now)
             return true
         }
-        // Who works on several things at a time may tell an earlier moment last.
+        // Concurrent workers may report their times out of order.
         self.lastLook = max(self.lastLook, now)
         return false
     }
 
-    /// Lets the vigil begin anew, though there was no break.
+    /// Starts the tracking over, even though there was no gap.
     mutating func restart(now: Instant) { self = Vigil(gapMax: self.gapMax, now: now) }
 }

@@ -6,13 +6,13 @@ internal import Wire
 
 /// Keeps as many pods of every replica set as its spec asks for.
 package typealias ReplicaSetController = ReplicaController<AppsV1.ReplicaSet>
-/// The same for replication controllers.
+/// Keeps as many pods of every ReplicationController as its spec asks for.
 package typealias ReplicationManager = ReplicaController<CoreV1.ReplicationController>
 
 /// Keeps as many pods as the objects of one kind ask for.
 package struct ReplicaController<Owner: ReplicaOwner>: Controller {
     package static var name: String { Owner.controllerName }
-    /// Pods made or deleted at a time; the rest follows.
+    /// The maximum number of pods created or deleted in one pass.
     static var burstMax: Int { 500 }
 
     /// Makes the controller.
@@ -30,7 +30,7 @@ package struct ReplicaController<Owner: ReplicaOwner>: Controller {
         else { return Reconciliation() }
         let isDeleting = owner.objectMeta.isDeleting
         let claim = Claim<CoreV1.Pod>(by: owner, selector: selector, canAdopt: !isDeleting, world)
-        // Who is whose comes first: the pods' changes bring the rest about.
+        // Adoptions and releases come first; the resulting pod changes trigger the rest.
         guard claim.writes.isEmpty else { return Reconciliation(claim.writes) }
         let active = claim.owned.filter(\.isActive)
         var result = Reconciliation(isDeleting ? [] : self.scale(owner, active: active, world: world, now: now))
@@ -127,7 +127,7 @@ package struct ReplicaController<Owner: ReplicaOwner>: Controller {
             updated.replicaStatus = status.noting(failure, isShort ? "FailedCreate" : "FailedDelete", now: now)
             return updated.replicaStatus == owner.replicaStatus ? nil : .updateStatus(updated).tolerating(.notFound)
         }
-        // Time alone makes pods available: nothing else would say when.
+        // Pods become available by time alone, so no event would trigger the next pass.
         if let next = available.filter({ $0 > now }).min() { result.requeue(at: next) }
     }
 }
@@ -136,8 +136,8 @@ extension AppsV1.ReplicaSetStatus {
     /// The type of the condition that says why there are not as many pods as there should be.
     static let replicaFailure = "ReplicaFailure"
 
-    /// The status with the condition that pods could not be made or deleted; without it if there was no failure. The
-    /// first failure stands until then.
+    /// Returns the status with the `ReplicaFailure` condition, or without it if there was no failure. An existing
+    /// condition keeps its first message.
     fileprivate func noting(_ failure: String?, _ reason: String, now: Instant) -> AppsV1.ReplicaSetStatus {
         var status = self
         guard let failure else {

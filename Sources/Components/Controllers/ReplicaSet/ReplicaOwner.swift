@@ -6,7 +6,7 @@ package protocol ReplicaOwner: TypedMessage {
     /// The name of the controller that is in charge of these objects.
     static var controllerName: String { get }
 
-    /// The pods that are wanted.
+    /// The desired number of pods.
     var replicas: Int { get }
     /// The pods' label selector.
     var podSelector: MetaV1.LabelSelector? { get }
@@ -36,7 +36,7 @@ extension CoreV1.ReplicationController: ReplicaOwner {
 
     package var replicas: Int { Int(self.spec.replicas ?? 1) }
     package var podSelector: MetaV1.LabelSelector? {
-        // Without labels it would be every pod's.
+        // An empty selector would match every pod.
         guard !self.spec.selector.isEmpty else { return nil }
         return MetaV1.LabelSelector { $0.matchLabels = self.spec.selector }
     }

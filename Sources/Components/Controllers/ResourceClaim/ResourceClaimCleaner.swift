@@ -49,7 +49,7 @@ package struct ResourceClaimCleaner: Controller {
             }
             updated.status.reservedFor.removeAll { $0.uid == consumer.uid }
         }
-        // Without the finalizer it is not the scheduler that has allocated the claim.
+        // A claim without the finalizer was not allocated by the scheduler.
         let isProtected = claim.metadata.finalizers.contains(ResourceClaims.finalizer)
         if isProtected, updated.status.reservedFor.isEmpty { updated.status.allocation = nil }
         if updated.status.reservedFor != claim.status.reservedFor
@@ -65,7 +65,7 @@ package struct ResourceClaimCleaner: Controller {
         return Reconciliation(Self.hasEndedOwner(claim, world) ? [.delete(claim)] : [])
     }
 
-    /// A claim whose pod is gone is the garbage collector's.
+    /// True if the claim was generated for a pod that has ended. If the pod is gone, the garbage collector deletes it.
     private static func hasEndedOwner(_ claim: ResourceV1beta1.ResourceClaim, _ world: borrowing World) -> Bool {
         guard let owner = claim.metadata.controllerReference, owner.kind == "Pod",
             claim.metadata.annotations[ResourceClaimController.entryAnnotation] != nil,

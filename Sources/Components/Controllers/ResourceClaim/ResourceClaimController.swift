@@ -11,7 +11,7 @@ package struct ResourceClaimController: Controller {
     package static let name = "resource_claim"
     /// The annotation that tells which entry of its pod a claim was made for.
     static let entryAnnotation = "resource.kubernetes.io/pod-claim-name"
-    /// Leaves room for the server's five characters in a name of at most 63.
+    /// The maximum length of a name's prefix, which leaves room for the server's five characters within 63.
     private static let prefixLengthMax = 57
 
     /// Pods by the claims and the templates that they name, as `namespace/name`.
@@ -92,7 +92,7 @@ package struct ResourceClaimController: Controller {
             return result.events.append(note(text))
         }
         if let former = ResourceClaims.reference(entry, of: pod).name {
-            // The claim that the status names may only be out of sight yet.
+            // The claim that the status names may just not be in the cache yet.
             let key = ObjectKey(namespace: pod.metadata.namespace, name: former)
             result.writes.append(Write(.requireGone(ResourceV1beta1.ResourceClaim.resource, key, uid: "")))
         }

@@ -4,11 +4,11 @@ package import KubernetesAPI
 package import KubernetesClient
 internal import Wire
 
-/// Counts what the objects of a namespace use of its quotas.
+/// Recalculates the usage of ResourceQuotas.
 ///
-/// Admission charges what is created; this controller counts anew when a quota is made or changed, when something is
-/// deleted or ends, and from time to time. It leaves alone what admission has just charged: a creation makes no work,
-/// because its object may not be in sight yet.
+/// Admission charges for created objects. This controller recounts when a quota is created or changed, when an object
+/// is deleted or ends, and periodically. A creation triggers no recount, because the cache may not have the new object
+/// yet, and admission's charge would be lost.
 package struct ResourceQuotaController: Controller {
     package static let name = "resourcequota-controller"
     static let resyncInterval = Duration.seconds(300)
@@ -48,7 +48,7 @@ package struct ResourceQuotaController: Controller {
         let kinds = self.builtIn + CountedKind.custom(world)
         for name in used.keys where quota.status.used[name] != nil {
             guard !kinds.contains(where: { QuotaUsage.concerns(name, $0.resource.groupResource) }) else { continue }
-            // Of a kind that is not in sight here, admission's count is the best there is.
+            // For a kind that is not watched here, admission's count is the best available.
             used[name] = quota.status.used[name]?.amount
         }
         for kind in kinds {
@@ -82,7 +82,7 @@ extension ResourceQuotaController {
     private struct CountedKind: Sendable {
         let resource: GroupVersionResource
 
-        /// All that live in namespaces and can be watched, but events, of which there are as many as there are.
+        /// Returns all namespaced built-in kinds that can be watched, except events, which quotas do not limit.
         static func builtIn(_ served: ResourceRegistry) -> [CountedKind] {
             served.resources.filter { definition in
                 definition.isNamespaced && definition.isPrimary && definition.kind != "Event"
@@ -90,7 +90,7 @@ extension ResourceQuotaController {
             }.map { CountedKind(resource: $0.groupVersionResource) }
         }
 
-        /// The custom resources whose objects are in sight.
+        /// Returns the custom resources whose objects are watched.
         static func custom(_ world: borrowing World) -> [CountedKind] {
             let unlisted = world.unlisted
             let custom = world.customResources.filter { $0.isNamespaced && !unlisted.contains($0.resource) }

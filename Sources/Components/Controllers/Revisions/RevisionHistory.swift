@@ -13,7 +13,7 @@ struct RevisionHistory {
 
     /// All revisions, the oldest first.
     let revisions: [AppsV1.ControllerRevision]
-    /// The name's last part for the present template, which its pods are labelled with.
+    /// The hash of the current template, which ends its revision's name and labels its pods.
     let hash: String
     /// The number of times a new revision's name collided with another template's; kept in the set's status.
     let collisionCount: Int32?
@@ -22,7 +22,7 @@ struct RevisionHistory {
 
     private let owner: String
 
-    /// - Parameter label: what the revisions have their hash as.
+    /// - Parameter label: the label that holds a revision's hash.
     init(
         of owner: some TypedMessage,
         template: CoreV1.PodTemplateSpec,
@@ -40,7 +40,7 @@ struct RevisionHistory {
         if let present = Self.find(data, in: self.revisions) {
             self.hash = String(present.metadata.name.dropFirst(metadata.name.count + 1))
             self.collisionCount = collisionCount
-            // A template that comes back is the latest again.
+            // A template that is used again becomes the latest revision.
             var renewed = present
             renewed.revision = latest &+ 1
             let renewal = present.revision < latest ? [Write.update(renewed)] : []
@@ -82,7 +82,7 @@ struct RevisionHistory {
             .map(CoreV1.PodTemplateSpec.init(underlying:))
     }
 
-    /// The writes that delete what is older than the `limit` last and of which no pod is left.
+    /// Returns the writes that delete unused revisions, except the `limit` newest of them.
     func cleanUp(limit: Int32?, inUse: Set<String>) -> [Write] {
         let idle = self.revisions.filter { revision in
             let hash = String(revision.metadata.name.dropFirst(self.owner.count + 1))
@@ -91,7 +91,7 @@ struct RevisionHistory {
         return idle.prefix(max(0, idle.count - Int(limit ?? 10))).map { .delete($0) }
     }
 
-    /// The latest revision with this data, be its members in another order.
+    /// Returns the latest revision with this data, even if its JSON members are in another order.
     private static func find(
         _ data: JSONValue,
         in revisions: [AppsV1.ControllerRevision]

@@ -40,7 +40,7 @@ package struct AccountTokenController: Controller {
         let account = world.get(CoreV1.ServiceAccount.self, accountKey)
         let isTheirs = held.isEmpty || held == account?.metadata.uid
         guard account == nil || !isTheirs else { return Reconciliation() }
-        // The server is asked whether the account is really gone: word of it may only not have come yet.
+        // The server is asked whether the account is really gone, because the cache may just not have it yet.
         let check = Write(.requireGone(CoreV1.ServiceAccount.resource, accountKey, uid: held))
         return Reconciliation([check, .delete(secret)])
     }

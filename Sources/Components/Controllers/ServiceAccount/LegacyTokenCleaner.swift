@@ -7,7 +7,7 @@ internal import Wire
 
 /// Invalidates auto-generated legacy service account tokens after a year without use, and deletes them after another.
 ///
-/// Auto-generated are those that their account lists in `secrets`. The API server notes the day of each use.
+/// A token counts as auto-generated if its account lists it in `secrets`. The API server notes the day of each use.
 package struct LegacyTokenCleaner: Controller {
     package static let name = "legacy-service-account-token-cleaner"
     private static let lastUsedLabel = "kubernetes.io/legacy-token-last-used"

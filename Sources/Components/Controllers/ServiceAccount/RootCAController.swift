@@ -4,7 +4,7 @@ internal import KubernetesAPI
 package import KubernetesClient
 internal import Wire
 
-/// Gives every namespace the config map by which pods know the API server's certificate authority.
+/// Publishes the API server's CA bundle in a ConfigMap in every namespace, for pods to verify the server with.
 package struct RootCAController: Controller {
     package static let name = "root-ca-certificate-publisher"
     static let configMapName = "kube-root-ca.crt"

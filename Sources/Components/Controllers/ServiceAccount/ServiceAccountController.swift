@@ -4,7 +4,7 @@ internal import KubernetesAPI
 package import KubernetesClient
 internal import Wire
 
-/// Gives every namespace the service account `default`, which pods run as that name no other.
+/// Gives every namespace the service account `default`, which pods use if they name no other.
 package struct ServiceAccountController: Controller {
     package static let name = "serviceaccount-controller"
     static let accountName = "default"

@@ -3,7 +3,7 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Wire
 
-/// With whom the claims of a stateful set's pods go: the garbage collector deletes them with their owner.
+/// Applies a StatefulSet's PVC retention policy by setting owners, with which the garbage collector deletes the PVCs.
 struct ClaimRetention {
     private let set: AppsV1.StatefulSet
     private let goWithSet: Bool
@@ -16,12 +16,12 @@ struct ClaimRetention {
         self.goWithPod = policy?.whenScaled == "Delete"
     }
 
-    /// Gives a claim the owner that the policy wants; nil where it has it, or where others see to the claim.
-    /// - Parameter isWanted: the set is not too small for the pod.
+    /// Returns the write that gives a PVC the owner that the policy calls for; nil if it has it or others manage it.
+    /// - Parameter isWanted: true if the pod's ordinal is within the set's replicas.
     func update(_ claim: CoreV1.PersistentVolumeClaim, of pod: CoreV1.Pod, isWanted: Bool) -> Write? {
         let references = claim.metadata.ownerReferences
         let own = references.filter { self.isSet($0) || Self.isPod($0, pod.metadata.name) }
-        // A predecessor of the same name takes the claim with it.
+        // A PVC that an earlier set or pod of the same name owns is deleted with that owner.
         guard own.allSatisfy({ $0.uid == self.set.metadata.uid || $0.uid == pod.metadata.uid }) else { return nil }
         let others = references.filter { !own.contains($0) }
         let isForeign = others.contains { $0.controller ?? false }
@@ -39,7 +39,8 @@ struct ClaimRetention {
         return .update(updated).tolerating(.notFound)
     }
 
-    /// The claim is on its way out, perhaps with an earlier pod of this name: the next pod waits for its end.
+    /// True if the PVC is being deleted, or will be with an earlier pod of this name. The next pod waits until it is
+    /// gone.
     static func isLeaving(_ claim: CoreV1.PersistentVolumeClaim, podName: String) -> Bool {
         claim.metadata.isDeleting || claim.metadata.ownerReferences.contains { self.isPod($0, podName) }
     }

@@ -31,7 +31,7 @@ struct StatefulIdentity {
         }
     }
 
-    /// The pod of this number.
+    /// Returns the pod with this ordinal.
     func pod(template: CoreV1.PodTemplateSpec, revision: String) -> CoreV1.Pod {
         var pod = CoreV1.Pod(template: template, owner: self.set, namePrefix: "")
         pod.metadata.name = self.podName

@@ -5,16 +5,16 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Wire
 
-/// A stateful set's pods by their numbers, and the next step towards those that are wanted.
+/// A StatefulSet's pods by ordinal, and the next step towards the desired state.
 struct StatefulPods {
-    /// Writes for wanted pods at a time; the rest follows.
+    /// The maximum number of writes for desired pods in one pass.
     private static let burstMax = 500
 
     private let set: AppsV1.StatefulSet
     private let history: RevisionHistory
     private let now: Instant
     private let pods: [Int: CoreV1.Pod]
-    /// The numbers that are wanted, in order.
+    /// The desired ordinals.
     private let wanted: Range<Int>
 
     init(set: AppsV1.StatefulSet, history: RevisionHistory, pods: [CoreV1.Pod], now: Instant) {
@@ -27,7 +27,7 @@ struct StatefulPods {
         self.wanted = start..<start + Int(set.spec.replicas ?? 1)
     }
 
-    /// The number of a pod with one of the set's names.
+    /// Returns a pod's ordinal; nil if its name is not one of the set's.
     static func ordinal(of pod: CoreV1.Pod, in set: AppsV1.StatefulSet) -> Int? {
         let prefix = "\(set.metadata.name)-"
         guard pod.metadata.name.hasPrefix(prefix) else { return nil }
@@ -36,7 +36,7 @@ struct StatefulPods {
         return Int(digits).flatMap { $0 >= 0 && String($0) == digits ? $0 : nil }
     }
 
-    /// The name that pods' labels and the status give a template.
+    /// The name of the current template's revision, as used in pod labels and the status.
     private var updateRevision: String { "\(self.set.metadata.name)-\(self.history.hash)" }
     private var currentRevision: String { self.set.status.currentRevision.nonEmpty ?? self.updateRevision }
     private var isOrdered: Bool { self.set.spec.podManagementPolicy != "Parallel" }
@@ -70,7 +70,7 @@ struct StatefulPods {
         return writes.isEmpty ? self.update() : writes
     }
 
-    /// Replaces the pod with the highest number whose template is old; the next follows when its successor is there.
+    /// Replaces the outdated pod with the highest ordinal. The next one follows once the replacement exists.
     private func update() -> [Write] {
         guard self.set.spec.updateStrategy.type != "OnDelete" else { return [] }
         if let most = self.set.spec.updateStrategy.rollingUpdate?.maxUnavailable {
@@ -86,8 +86,8 @@ struct StatefulPods {
         return []
     }
 
-    /// Replaces as many pods from the end as may be unavailable. One that is so already costs nothing, so that an
-    /// update can mend a broken one.
+    /// Replaces outdated pods from the highest ordinal down, within `maxUnavailable`. A pod that is already unavailable
+    /// does not count, so that an update can fix a broken one.
     private func update(maxUnavailable: Int) -> [Write] {
         let pods = self.pods.filter { self.wanted.contains($0.key) }.sorted { $0.key > $1.key }
         var budget = maxUnavailable - (self.wanted.count - pods.count { self.isAvailable($0.value) })
@@ -115,8 +115,8 @@ struct StatefulPods {
         }
     }
 
-    /// Gives the pods' claims the owners that they are to go with. Those of pods that are too many have them before the
-    /// pods go.
+    /// Sets the owners of the pods' PVCs by the retention policy. The PVCs of surplus pods get theirs before the pods
+    /// are deleted.
     func retain(_ claim: (ObjectKey) -> CoreV1.PersistentVolumeClaim?) -> [Write] {
         let retention = ClaimRetention(self.set)
         return self.pods.sorted { $0.key < $1.key }.flatMap { number, pod in

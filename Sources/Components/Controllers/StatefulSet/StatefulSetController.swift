@@ -4,7 +4,7 @@ internal import KubernetesAPI
 package import KubernetesClient
 internal import Wire
 
-/// Keeps the pods of a stateful set: each with a name, a number and volumes of its own.
+/// Manages the pods of a StatefulSet, each with its own name, ordinal and volumes.
 package struct StatefulSetController: Controller {
     package static let name = "statefulset-controller"
 
@@ -17,7 +17,7 @@ package struct StatefulSetController: Controller {
             .dependents(CoreV1.Pod.self, of: AppsV1.StatefulSet.self) { $0.spec.selector },
             .dependents(AppsV1.ControllerRevision.self, of: AppsV1.StatefulSet.self) { $0.spec.selector },
             Watch(CoreV1.PersistentVolumeClaim.resource) { change, world in
-                // A pod may wait for the end of its predecessor's claim.
+                // A pod may be waiting for its predecessor's PVC to be deleted.
                 guard change.new == nil else { return [] }
                 let sets = world.list(AppsV1.StatefulSet.self, namespace: change.metadata.namespace)
                 return sets.filter { set in
@@ -47,7 +47,7 @@ package struct StatefulSetController: Controller {
         )
         var result = Reconciliation(claim.writes + history.writes)
         guard result.writes.isEmpty else {
-            // A collision is known only as long as the new revision is not there.
+            // A collision can be detected only until the new revision exists, so it is recorded now.
             if history.collisionCount != set.status.collisionCount {
                 var updated = set
                 updated.status.collisionCount = history.collisionCount
@@ -61,7 +61,7 @@ package struct StatefulSetController: Controller {
         var updated = set
         updated.status = pods.status
         if updated.status != set.status {
-            // Also after a pod that is refused, as by a quota.
+            // The status is also written if a pod is rejected, as by a quota.
             result.conclusion = { [updated] _ in .updateStatus(updated).tolerating(.notFound) }
         } else if result.writes.isEmpty {
             let pods = claim.owned.compactMap { $0.metadata.labels[RevisionHistory.hashLabel] }

@@ -4,7 +4,8 @@ internal import KubernetesAPI
 package import KubernetesClient
 internal import Wire
 
-/// Lets a deleted VolumeAttributesClass go once no volume has it and no claim has it or is on its way to it (KEP-3751).
+/// Removes the protection finalizer from a deleted VolumeAttributesClass once no PV has it and no PVC has it or is
+/// changing to it (KEP-3751).
 package struct AttributesClassProtectionController: Controller {
     package static let name = "volumeattributesclass-protection-controller"
 

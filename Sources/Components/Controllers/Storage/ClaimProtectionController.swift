@@ -4,7 +4,7 @@ internal import KubernetesAPI
 package import KubernetesClient
 internal import Wire
 
-/// Lets a deleted claim go once no pod that is bound to a node uses it.
+/// Removes the protection finalizer from a deleted PVC once no scheduled pod uses it.
 package struct ClaimProtectionController: Controller {
     package static let name = "pvc-protection-controller"
     static let finalizer = "kubernetes.io/pvc-protection"

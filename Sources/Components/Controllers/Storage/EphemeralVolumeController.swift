@@ -4,7 +4,7 @@ internal import KubernetesAPI
 package import KubernetesClient
 internal import Wire
 
-/// Makes the claims of volumes that live as long as their pods. The pod owns them, so that they go with it.
+/// Creates the PVCs of generic ephemeral volumes. The pod owns them, so that they are deleted with it.
 package struct EphemeralVolumeController: Controller {
     package static let name = "ephemeral_volume"
 

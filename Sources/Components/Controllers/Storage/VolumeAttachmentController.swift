@@ -5,11 +5,11 @@ internal import KubernetesAPI
 package import KubernetesClient
 internal import Wire
 
-/// Asks for volumes of CSI drivers to be attached to the nodes whose pods use them, where the driver attaches volumes
-/// at all, and to be detached when the last such pod is gone. The driver's own controller does it.
+/// Creates VolumeAttachments for the CSI volumes that pods use, if the driver requires attaching, and deletes them when
+/// the last such pod on the node is gone. The driver's own controller does the attaching.
 ///
-/// A kubelet lets a pod's object go only when it has unmounted the pod's volumes, so that nothing is detached that is
-/// still mounted.
+/// A kubelet deletes a pod's object only after it has unmounted the pod's volumes, so that nothing is detached while it
+/// is still mounted.
 package struct VolumeAttachmentController: Controller {
     package static let name = "attachdetach-controller"
 
@@ -47,7 +47,7 @@ package struct VolumeAttachmentController: Controller {
     }
 
     package func reconcile(_ key: ObjectKey, _ world: borrowing World, now: Instant) -> Reconciliation {
-        // Those that somebody else made are somebody else's.
+        // Attachments that somebody else created are left alone.
         let present = world.list(StorageV1.VolumeAttachment.self, by: Self.byVolume, key.name)
             .filter { Self.isNamedByController($0.metadata) }
         guard let volume = world.get(CoreV1.PersistentVolume.self, key),
@@ -62,14 +62,15 @@ package struct VolumeAttachmentController: Controller {
         let attached = Set(present.map(\.spec.nodeName))
         let isShared = volume.spec.accessModes.contains { $0 == "ReadWriteMany" || $0 == "ReadOnlyMany" }
         for node in running.subtracting(attached).sorted() {
-            // What only one node may have, the next one gets when it is free.
+            // A volume that only one node may have goes to the next node once it is detached.
             guard isShared || (attached.isEmpty && writes.isEmpty) else { break }
             writes.append(.create(Self.attachment(of: volume, source, to: node)).tolerating(.alreadyExists))
         }
         return Reconciliation(writes)
     }
 
-    /// A hash stands for the volume and the node, which may both be gone.
+    /// True if the name has this controller's form: `csi-` and a hash of the volume and the node, which may both be
+    /// gone.
     private static func isNamedByController(_ metadata: MetaV1.ObjectMeta) -> Bool {
         metadata.name.hasPrefix("csi-") && metadata.name.utf8.count == "csi-".utf8.count + 64
     }

@@ -4,7 +4,7 @@ internal import KubernetesAPI
 package import KubernetesClient
 internal import Wire
 
-/// Lets a deleted volume go once no claim is bound to it.
+/// Removes the protection finalizer from a deleted PV once no PVC is bound to it.
 package struct VolumeProtectionController: Controller {
     package static let name = "pv-protection-controller"
     static let finalizer = "kubernetes.io/pv-protection"

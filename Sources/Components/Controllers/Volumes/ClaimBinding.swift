@@ -33,7 +33,7 @@ struct ClaimBinding {
         }
         let volumes = world.list(CoreV1.PersistentVolume.self)
         if isWaiting {
-            // A volume that was set aside for this claim waits for nobody.
+            // A volume that is reserved for this PVC is bound without waiting.
             let reserved = volumes.filter { $0.spec.claimRef?.isReserved(for: self.claim) ?? false }
             if let volume = VolumeMatch(claim: self.claim, node: nil).best(of: reserved) {
                 return self.bind(to: volume)
@@ -64,7 +64,7 @@ struct ClaimBinding {
         guard self.claim.spec.storageClassName == nil,
             self.claim.metadata.annotations[VolumeAnnotation.betaStorageClass] == nil
         else { return nil }
-        // Of several the newest, as at admission; `max` takes the first of equals, and the list is by name.
+        // The newest default wins, as at admission; `max` takes the first of equals, and the list is sorted by name.
         let defaults = world.list(StorageV1.StorageClass.self).filter(\.isDefault).map(\.metadata)
         guard let newest = defaults.max(by: { $0.creationTimestamp.seconds < $1.creationTimestamp.seconds }) else {
             return nil
@@ -74,7 +74,7 @@ struct ClaimBinding {
         return .update(claim)
     }
 
-    /// Leaves the claim to whoever makes volumes of its class.
+    /// Hands the PVC to the provisioner of its StorageClass.
     private func provision(_ provisioner: String) -> Reconciliation {
         let text =
             "Waiting for a volume to be created either by the external provisioner '\(provisioner)' or manually by "
@@ -123,7 +123,7 @@ struct ClaimBinding {
         return Reconciliation(writes)
     }
 
-    /// A claim that had its volume: it has it still, or has lost it for good.
+    /// Reconciles a PVC that was bound before: it is either still bound or has lost its volume.
     private func keep(_ world: borrowing World) -> Reconciliation {
         guard let volume = self.volume(world) else {
             return self.lost("ClaimLost", "Bound claim has lost its PersistentVolume. Data on the volume is lost!")

@@ -4,10 +4,10 @@ package import KubernetesAPI
 package import KubernetesClient
 internal import Wire
 
-/// Gives claims their persistent volumes, and says of both how they stand.
+/// Binds PVCs to PersistentVolumes, and maintains the status of both.
 ///
-/// The volume's `claimRef` is written first, the claim's `volumeName` second; whatever comes between, the next look at
-/// either finishes what was begun.
+/// The volume's `claimRef` is written first, and the PVC's `volumeName` second. If that is interrupted, the next
+/// reconciliation of either completes it.
 package struct VolumeBinderController: Controller {
     package static let name = "persistentvolume-controller"
 
@@ -58,7 +58,7 @@ package struct VolumeBinderController: Controller {
 }
 
 extension VolumeBinderController {
-    /// A claim or a volume that is to be looked at. Claims come first.
+    /// A work item: a PVC or a PV. PVCs sort first.
     package enum Key: Hashable, Comparable, Sendable {
         case claim(ObjectKey)
         case volume(ObjectKey)

@@ -16,7 +16,7 @@ struct VolumeRelease {
             return self.release()
         }
         if claim.spec.volumeName == self.volume.metadata.name { return self.phase("Bound") }
-        // The claim is about to be told.
+        // The PVC's side of the binding is about to be written.
         guard !claim.spec.volumeName.isEmpty else { return Reconciliation() }
         return self.isBoundByController ? self.unbind() : self.release()
     }
@@ -25,7 +25,7 @@ struct VolumeRelease {
         self.volume.metadata.annotations[VolumeAnnotation.boundByController] != nil
     }
 
-    /// The claim has another volume: this one was chosen in vain.
+    /// Unbinds the volume, because its PVC is bound to another one.
     private func unbind() -> Reconciliation {
         var volume = self.volume
         volume.spec.claimRef = nil
@@ -33,10 +33,10 @@ struct VolumeRelease {
         return Reconciliation([.update(volume)])
     }
 
-    /// The claim is gone.
+    /// Releases the volume, because its PVC is gone.
     private func release() -> Reconciliation {
         let policy = self.volume.spec.persistentVolumeReclaimPolicy
-        // Whoever made the volume also takes it away.
+        // The provisioner that created the volume also deletes it.
         let isOthers = self.volume.metadata.annotations[VolumeAnnotation.provisionedBy] != nil
         guard policy == "Delete", !isOthers, self.volume.status.phase == "Released" else {
             if self.volume.status.phase == "Failed" { return Reconciliation() }

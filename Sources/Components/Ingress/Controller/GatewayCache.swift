@@ -3,10 +3,10 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Wire
 
-/// The objects of the Gateway API in whole. Informers have only the metadata of custom resources, which tells what has
-/// to be read again.
+/// A cache of complete Gateway API objects. Informers have only the metadata of custom resources, which shows which
+/// objects must be read again.
 struct GatewayCache {
-    /// Beyond so many changed objects of a kind, one list is cheaper than their gets.
+    /// The number of changed objects of a kind above which one list is cheaper than a get for each.
     private static let getsMax = 16
 
     /// The kinds that are served.
@@ -63,7 +63,7 @@ struct GatewayCache {
                     try await client.json(APIRequest(.get, resource, namespace: key.namespace.nonEmpty, name: key.name))
                 )
             } catch let error as StatusError where error.isNotFound {
-                // The informer is about to hear of it.
+                // The object was deleted, and the informer is about to report that.
             }
         }
         return found

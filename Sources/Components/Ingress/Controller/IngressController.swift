@@ -4,10 +4,10 @@ package import KubernetesClient
 package import Logging
 internal import Wire
 
-/// The ingress controller's part on a control plane. While the cluster has no Ingress and no CRD of the Gateway API it
-/// only watches for them; then it stands for election, and the leader runs `RoutingReconciler`.
+/// The control plane part of the ingress controller. While the cluster has no Ingress and no Gateway API CRD, it only
+/// watches for them. Then it joins the leader election, and the leader runs `RoutingReconciler`.
 package struct IngressController: Sendable {
-    /// The reasons to do more than watch.
+    /// The cluster state that decides whether the controller must do more than watch.
     private struct Demand: Equatable {
         var isNeeded: Bool
         var gatewayResources: [GatewayKind: GroupVersionResource]
@@ -17,7 +17,7 @@ package struct IngressController: Sendable {
     private let client: KubernetesClient
     private let clock: any WallClock
     private let logger: Logger
-    /// The name in the leader election; nil where there can be no other candidate.
+    /// The controller's identity in the leader election; nil skips the election, if there can be no other candidate.
     package var leaderElectionIdentity: String?
 
     /// A controller that does not run yet.
@@ -87,8 +87,8 @@ package struct IngressController: Sendable {
 }
 
 extension SharedInformers {
-    /// Watches a resource, of whose objects only the names and what `keep` copies are cached. It signals when one
-    /// comes or goes, or that part changes.
+    /// Watches a resource, caching only its objects' names and the fields that `keep` copies. Signals when an object is
+    /// added or deleted, or when those fields change.
     func watch<T: TypedMessage>(
         _ type: T.Type,
         signalling wakeup: WakeupSignal,

@@ -8,10 +8,11 @@ internal import Wire
 /// The one writer of the routing table, and of the statuses and events of Ingresses and Gateways. Each pass translates
 /// all of them, and writes what differs.
 struct RoutingReconciler {
-    /// Changes that come within this time are one pass, and so one reload.
+    /// The time for which changes are batched into one pass, and so into one reload.
     private static let gatheringTime = Duration.milliseconds(100)
     private static let retryInterval = Duration.seconds(2)
-    /// Events expire after an hour, and are all that tells of an Ingress's problems.
+    /// The interval at which events are repeated. They expire after an hour, and nothing else shows an Ingress's
+    /// problems.
     private static let reminderInterval = Duration.seconds(1800)
     private static let eventsPerObjectMax = 10
     private static let component = "ingress-controller"
@@ -29,7 +30,7 @@ struct RoutingReconciler {
     private var gateways: GatewayCache
     /// Nil until the claims of the former leader have been read.
     private var memory: ClusterTranslation.Memory?
-    /// By their UIDs, the Ingresses that are ours, with the problems that were last recorded.
+    /// The problems last recorded for each of our Ingresses, by UID.
     private var reported: [String: (problems: [FieldProblem], time: Instant)] = [:]
     private var hasFailed = false
 
@@ -79,7 +80,7 @@ struct RoutingReconciler {
         }
     }
 
-    /// One write that fails keeps no other from being made.
+    /// Runs one step and logs its failure, so that a failed write does not block the others.
     private mutating func attempt(_ body: (inout Self) async throws -> Void) async {
         do {
             try await body(&self)
@@ -117,7 +118,7 @@ struct RoutingReconciler {
         }
     }
 
-    /// The memory of the last pass, or for the first one the recorded claims, read past the cache.
+    /// Returns the state of the last pass or, for the first pass, the recorded claims, read from the API server.
     private func recall() async throws -> ClusterTranslation.Memory {
         if let memory = self.memory { return memory }
         let key = HostClaim.configMapKey
@@ -139,7 +140,7 @@ struct RoutingReconciler {
         try await self.client.update(configMap)
     }
 
-    /// Creates an object by server-side apply, because RBAC can limit that to certain names, and a POST it cannot.
+    /// Creates an object by server-side apply, because RBAC can restrict that to certain names, unlike a POST.
     private func create<T: TypedMessage>(_ object: T) async throws {
         var options = WriteOptions()
         options.fieldManager = Self.component
@@ -191,7 +192,7 @@ struct RoutingReconciler {
         let last = self.reported[uid]
         var updated = ingress
         guard let problems else {
-            // It has left our class. Another controller's addresses are not ours to remove.
+            // The Ingress has left our class. Its addresses are removed only if they are still ours.
             if last != nil, ingress.status.loadBalancer.ingress.map(\.ip) == addresses {
                 updated.status.loadBalancer.ingress = []
                 try await self.client.updateStatus(updated)

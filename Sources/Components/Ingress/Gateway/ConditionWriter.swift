@@ -10,7 +10,7 @@ struct ConditionWriter {
         var reason: String
         var message = ""
 
-        /// True, with its type as its reason, unless there is a problem.
+        /// Returns a condition that is true, with its type as its reason, unless there is a problem.
         static func of(_ type: String, unless problem: FieldProblem?) -> Verdict {
             Verdict(
                 type: type,
@@ -24,7 +24,7 @@ struct ConditionWriter {
     let generation: Int64
     let now: Instant
 
-    /// Conditions of other types stay, and so does the time of one whose status is the same.
+    /// Returns the updated conditions. Other types are kept, as is the transition time of an unchanged status.
     func conditions(_ verdicts: [Verdict], replacing old: JSONValue?) -> JSONValue {
         let old = old?.array ?? []
         let own = verdicts.map { verdict -> JSONValue in

@@ -17,7 +17,7 @@ enum GatewayKind: String, CaseIterable, Sendable {
     var plural: String { self.rawValue.lowercased() + (self == .gatewayClass ? "es" : "s") }
 }
 
-/// An object of the Gateway API. Its CRDs are the user's, of any release, so that no field is taken for granted.
+/// An object of the Gateway API. The user installs its CRDs, in any release, so no field can be assumed to exist.
 struct GatewayDocument: Sendable {
     let kind: GatewayKind
     let metadata: MetaV1.ObjectMeta
@@ -97,7 +97,7 @@ struct GatewayDocuments: Sendable {
         var sourceNamespace: String?
         var kind: String?
         var namespace: String
-        /// Nil for all objects of the kind.
+        /// The name of the target; nil for all objects of the kind.
         var name: String?
     }
 
@@ -127,7 +127,7 @@ struct GatewayDocuments: Sendable {
         }
     }
 
-    /// The oldest first.
+    /// The documents of a kind, oldest first.
     subscript(kind: GatewayKind) -> [GatewayDocument] { self.byKind[kind] ?? [] }
 
     /// The Secret or Service that a reference names, which a ReferenceGrant must allow if it is another namespace's.

@@ -5,11 +5,11 @@ internal import Wire
 
 /// A listener of a Gateway, and the state of its conditions.
 struct GatewayListener {
-    /// The charge for a listener, which may open a port, and for each of its certificates, in bytes of the table.
+    /// The table bytes charged for a listener, which may open a port. `certificateBytes` is added per certificate.
     private static let bytes = 10_000
     private static let certificateBytes = 1200
     private static let certificatesMax = 64
-    /// A selector is matched for every route, so that it must be cheap.
+    /// The size limit of a selector, which must be cheap because it is matched for every route.
     private static let selectorBytesMax = 4096
 
     let field: DocumentField
@@ -23,7 +23,7 @@ struct GatewayListener {
     var conflict: FieldProblem?
     private(set) var badReference: FieldProblem?
     var attachedRoutes = 0
-    /// The Secrets to which it may refer, each with the field that does.
+    /// The Secrets that the listener is allowed to refer to, each with the referring field.
     private(set) var secrets: [(key: ObjectKey, field: String)] = []
     /// The namespaces whose routes may attach; nil for the Gateway's own.
     private var namespaces: LabelSelector?
@@ -35,7 +35,7 @@ struct GatewayListener {
     var isProgrammed: Bool { self.isAccepted && !self.kinds.isEmpty && self.terminates != self.keyPairs.isEmpty }
     private var terminates: Bool { self.field["protocol"].string == "HTTPS" }
 
-    /// Its part of the table, without its key pairs.
+    /// The listener's size in the table, without its key pairs.
     var size: (rules: Int, bytes: Int) { (0, Self.bytes + self.secrets.count * Self.certificateBytes) }
     var claim: HostClaim { HostClaim(host: self.host, namespace: self.gateway.namespace) }
 
@@ -60,7 +60,7 @@ struct GatewayListener {
         }
     }
 
-    /// Gets its host, its room in the table and its key pairs, or the reasons why it cannot have them.
+    /// Reserves the listener's host, table space and key pairs, or records why it cannot have them.
     mutating func admit(to builder: inout TableBuilder) {
         guard self.refusal == nil else { return }
         let namespace = self.gateway.namespace

@@ -10,13 +10,13 @@ struct GatewayTranslation {
     struct Update: Sendable {
         var document: GatewayDocument
         var status: JSONValue
-        /// The problems that other namespaces cause, or that no condition tells of. They are recorded as events.
+        /// The problems that other namespaces cause, or that no condition reports. They are recorded as events.
         var warnings: [FieldProblem]
     }
 
     /// A parent reference to one of our Gateways, and the places to which it attaches its route.
     private typealias Attachment = (reference: DocumentField, parent: Parent, places: Result<[Place], FieldProblem>)
-    /// A listener to which a route attaches, with the hosts that both have.
+    /// A listener to which a route attaches, with the hosts that the two have in common.
     private typealias Place = (listener: Int, hosts: [HostPattern])
 
     /// A Gateway of one of our classes.
@@ -24,7 +24,7 @@ struct GatewayTranslation {
         var document: GatewayDocument
         /// The reason why it is not accepted, whatever its listeners are.
         var refusal: FieldProblem?
-        /// Its part of `listeners`.
+        /// The Gateway's range in `listeners`.
         var listeners: Range<Int>
     }
 
@@ -44,7 +44,7 @@ struct GatewayTranslation {
     private var rules: [(listener: Int, kind: GatewayKind, rule: RouteReader.Rule)] = []
 
     private var routes: [GatewayDocument] { [.httpRoute, .grpcRoute, .tlsRoute].flatMap { self.documents[$0] } }
-    /// The oldest first.
+    /// Our Gateways, oldest first.
     private var gateways: [Parent] { self.documents[.gateway].compactMap { self.parents[$0.key] } }
 
     init(_ documents: GatewayDocuments, world: World, ports: IngressPorts, services: ServiceDirectory, now: Instant) {
@@ -103,7 +103,8 @@ struct GatewayTranslation {
         }
     }
 
-    /// - Parameter addresses: those at which clients reach the Gateways.
+    /// Adds the listeners and routes to the table.
+    /// - Parameter addresses: the addresses at which clients reach the Gateways.
     mutating func add(to builder: inout TableBuilder, addresses: [String]) {
         for index in self.listeners.indices { self.listeners[index].admit(to: &builder) }
         self.findConflicts()
@@ -164,7 +165,7 @@ struct GatewayTranslation {
         return refusal
     }
 
-    /// An older Gateway keeps its listener; among those of one Gateway none wins.
+    /// Marks conflicting listeners. An older Gateway keeps its listener; within one Gateway, all rivals conflict.
     private mutating func findConflicts() {
         var accepted: [Int: [HostPattern: GatewayListener]] = [:]
         var first: [Int: GatewayListener] = [:]
@@ -217,7 +218,7 @@ struct GatewayTranslation {
             )
             entries.append(["parentRef": named, "controllerName": controller, "conditions": conditions])
         }
-        // The order is left as it is, lest two controllers undo each other's.
+        // Nothing is written unless our entries differ, so that two controllers do not keep reordering each other's.
         guard old.filter({ $0["controllerName"] == controller }) != entries else { return }
         let parents = JSONValue.array(old.filter { $0["controllerName"] != controller } + entries)
         self.set(["parents": parents], of: route, problems: problems)

@@ -4,8 +4,8 @@ internal import KubernetesAPI
 struct RouteMatch {
     private(set) var path = RoutingRule.Path.prefix("")
     private(set) var conditions: [RoutingRule.Condition] = []
-    /// Of matches with the same host and path the greater comes first: by method, then by the number of headers, then
-    /// by that of query parameters.
+    /// The precedence among matches with the same host and path, highest first: by method, then by the number of
+    /// headers, then by the number of query parameters.
     private(set) var precedence = [0, 0, 0]
 
     /// The match of a rule that has none.

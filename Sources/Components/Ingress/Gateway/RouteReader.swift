@@ -2,8 +2,8 @@ internal import Core
 internal import KubernetesAPI
 internal import KubernetesClient
 
-/// Reads the rules of a route. A value that is not supported is thrown, and refuses the route; a reference that cannot
-/// be resolved makes its share of the requests fail.
+/// Reads the rules of a route. An unsupported value throws, which rejects the route. A reference that cannot be
+/// resolved makes its share of the requests fail.
 struct RouteReader {
     /// A rule for one match, without its host.
     struct Rule {
@@ -11,7 +11,7 @@ struct RouteReader {
         var precedence: [Int]
     }
 
-    /// The listener's part in redirects.
+    /// The listener's protocol and port, which are the defaults for redirects.
     struct Origin {
         var isTLS = false
         var port = 80
@@ -27,7 +27,7 @@ struct RouteReader {
         (self.route, self.documents, self.services) = (route, documents, services)
     }
 
-    /// gRPC's clients take 503 for UNAVAILABLE.
+    /// The action for requests that cannot be served. gRPC routes use 503, which clients read as UNAVAILABLE.
     private var failure: RoutingAction { RoutingAction(target: .status(self.route.kind == .grpcRoute ? 503 : 500)) }
 
     mutating func rules(at origin: Origin) throws(FieldProblem) -> [Rule] {
@@ -83,7 +83,7 @@ struct RouteReader {
 
     private func timeout(_ field: DocumentField) throws(FieldProblem) -> Int? {
         let none = RoutingAction.timeoutMillisecondsMax
-        // Streams of gRPC are often silent for long.
+        // gRPC routes have no timeout by default, because their streams are often silent for a long time.
         var shortest = self.route.kind == .grpcRoute ? none : nil
         for field in [field["request"], field["backendRequest"]] where field.exists {
             guard let nanoseconds = field.string.flatMap(DurationText.decode), nanoseconds >= 0 else {
@@ -132,7 +132,7 @@ struct RouteReader {
             case "RequestMirror" where self.route.kind == .httpRoute:
                 action.filters += try self.mirror(filter["requestMirror"])
             case "ExtensionRef", "ExternalAuth":
-                // It may be all that guards the backend, so that it must not be passed over.
+                // This filter may be all that protects the backend, so it must not be ignored.
                 self.badReference =
                     self.badReference ?? FieldProblem("InvalidKind", at: filter.path, "is not supported")
                 isBroken = true

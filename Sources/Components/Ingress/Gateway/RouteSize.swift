@@ -5,7 +5,7 @@ internal import Documents
 /// Matches, backends and filters multiply, so that a small route can stand for gigabytes. The bound is therefore taken
 /// from the document, before its rules are read. It is computed in floating point, which cannot overflow.
 struct RouteSize {
-    /// The bytes around one value of a document, once it is in the table.
+    /// The overhead of one value of a document in the table, in bytes.
     private static let valueBytes = 80.0
     /// The bytes of a rule without its host, its scopes and its match.
     private static let ruleBytes = 150.0

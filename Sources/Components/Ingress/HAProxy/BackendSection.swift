@@ -29,11 +29,11 @@ struct BackendSection: Hashable, Sendable {
         guard scheme != .tcp else { return ["mode tcp"] }
         var lines = action.timeoutMilliseconds.map { ["timeout server \($0)ms"] } ?? []
         if scheme == .h2c { lines.append("default-server proto h2") }
-        // Pods' certificates have no common authority, and seldom name their addresses.
+        // Pods' certificates are not verified, because they have no common CA and seldom name the pods' addresses.
         if scheme == .https { lines.append("default-server ssl verify none alpn h2,http/1.1 sni var(txn.host)") }
         let causes = "retry-on conn-failure empty-response"
         guard let retry = action.retry else {
-            // A pod that ends may close a connection on which a request is under way.
+            // A terminating pod may close a connection while a request is in flight.
             return lines + [causes, "http-request disable-l7-retry unless METH_GET"]
         }
         return lines + ["retries \(retry.attempts)", causes + retry.statuses.map { " \($0)" }.joined()]
@@ -51,7 +51,7 @@ struct BackendSection: Hashable, Sendable {
         case .replacePath(let path):
             return ["http-request set-path " + HAProxyText.literal(HAProxyText.path(path.isEmpty ? "/" : path))]
         case .replacePrefix(let old, let new):
-            // The prefix is known to stand only in the path as it was matched.
+            // The rest comes from `txn.path`, because only the matched form is known to start with the prefix.
             let length = HAProxyText.path(old).utf8.count + (new.isEmpty ? 1 : 0)
             let start = new.isEmpty ? "/" : HAProxyText.literal(HAProxyText.path(new))
             return ["http-request set-path \(start)%[var(txn.path),bytes(\(length))]"]

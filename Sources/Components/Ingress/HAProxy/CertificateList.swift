@@ -9,7 +9,7 @@ struct CertificateList {
     /// HAProxy reads lines of 64 KiB and 2,048 words at most.
     private static let lineBytesMax = 60_000
     private static let lineWordsMax = 2000
-    /// So many of the longest names fit into a line. Each line costs a TLS context, so that names are grouped.
+    /// The number of names per line, which fits even the longest names. Each line costs a TLS context.
     private static let namesPerLine = 200
 
     /// The wildcards that are served only for the hosts that rules name, since they have too many exclusions.
@@ -18,7 +18,7 @@ struct CertificateList {
     private(set) var standard: RoutingTable.Certificate?
     /// The certificates by exact hosts and one-label wildcards, which is what HAProxy's filters can be.
     private var assigned: [HostPattern: RoutingTable.Certificate] = [:]
-    /// By wildcard, the names below it that have another certificate.
+    /// For each wildcard, the names below it that have another certificate.
     private var exclusions: [HostPattern: [String]] = [:]
 
     /// - Parameter hosts: the hosts of the port's rules.
@@ -38,7 +38,7 @@ struct CertificateList {
         for host in Set((certificates.map(\.host) + hosts + deepNames).map(Self.filter)) where host != .any {
             self.assigned[host] = closest(to: host)
         }
-        // One without a host serves the names in it, unless another namespace's certificate does.
+        // A certificate without a host serves the names that it lists, unless another namespace's certificate does.
         read = []
         for certificate in certificates where certificate.host == .any && read.insert(certificate.keyPair).inserted {
             for host in names(in: certificate) where asked[host] == nil {

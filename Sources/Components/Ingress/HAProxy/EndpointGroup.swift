@@ -9,11 +9,11 @@ struct EndpointGroup: Sendable {
     var port: Int
     var addresses: [IPAddress]
 
-    /// The endpoints of a Service by the names of its ports: the ready ones, or else those that still serve while they
-    /// terminate. A pod with two addresses is one server, so IPv6 counts only where there is no IPv4.
+    /// Returns a Service's endpoints by port name: the ready ones, or else those that are terminating but still
+    /// serving. A pod with two addresses is one server, so IPv6 is used only if there is no IPv4.
     ///
-    /// The API takes any port, and any text as an FQDN. HAProxy would refuse its whole configuration for the one, and
-    /// open the node's loopback for the other.
+    /// The API accepts any port, and any text as an FQDN, so both are checked. A bad port would make HAProxy reject its
+    /// whole configuration, and an FQDN could expose the node's loopback.
     static func byPort(in slices: [DiscoveryV1.EndpointSlice]) -> [String: [EndpointGroup]] {
         var best: [String: (rank: Int, groups: [EndpointGroup])] = [:]
         for slice in slices {

@@ -1,8 +1,8 @@
 internal import Identity
 
-/// The rendering of a routing table for HAProxy 2.6. All but the servers is fixed: they change without a reload.
+/// A routing table rendered for HAProxy 2.6. Only the servers can change without a reload.
 struct HAProxyConfiguration: Sendable {
-    /// The node's part in it.
+    /// The node-specific inputs of the configuration.
     struct Host: Hashable, Sendable {
         /// The directory of the files.
         var directory: String
@@ -15,9 +15,9 @@ struct HAProxyConfiguration: Sendable {
     /// Maps, certificates and scripts, by their names beside the configuration file.
     private(set) var files: [String: String] = [:]
     private(set) var backends: [BackendSection] = []
-    /// Identifies all but the servers; a running HAProxy tells it as its `description`.
+    /// A hash of everything but the servers. A running HAProxy reports it as its `description`.
     private(set) var digest = ""
-    /// The parts of the table that HAProxy cannot be told, each with its reason.
+    /// The parts of the table that cannot be expressed for HAProxy, each with its reason.
     private(set) var omissions: [String] = []
     private let host: Host
     private let ownedHosts: [RoutingTable.OwnedHost]
@@ -72,7 +72,7 @@ struct HAProxyConfiguration: Sendable {
             "hard-stop-after 1h", "mworker-max-reloads 50",
             "ssl-load-extra-files none", "ssl-default-bind-options ssl-min-ver TLSv1.2",
         ]
-        // Threads load it when the default path holds no longer.
+        // The path is absolute, because threads load the script after the default path no longer applies.
         let script = self.files["mirror.lua"] == nil ? [] : ["lua-load-per-thread \(directory)/mirror.lua"]
         return Self.section("global", lines + script)
     }
@@ -94,7 +94,7 @@ struct HAProxyConfiguration: Sendable {
 
     private mutating func add(_ head: String, _ lines: [String]) { self.frontends.append(Self.section(head, lines)) }
 
-    /// The `bind` arguments of an internal socket, which believes what it is told about the client and the backend.
+    /// Returns the `bind` arguments of an internal socket, which trusts its peer to name the client and the backend.
     ///
     /// It is a file in the jail, below a directory that only root can enter. An abstract socket would be open to every
     /// process in the node's network namespace.
@@ -116,7 +116,7 @@ struct HAProxyConfiguration: Sendable {
         let options = port.isTLS ? self.tlsOptions(certificates, port: port, keyPairs: keyPairs) : ""
         let request =
             ["set-var(txn.host) req.fhdr(host),field(1,:/),rtrim(.),lower"] + Self.pathNormalization + [
-                // Nobody before us is trusted to name the client.
+                // No proxy in front of this one is trusted to name the client.
                 "set-header x-forwarded-for %[src]", "set-header x-real-ip %[src]",
                 "set-header x-forwarded-proto \(port.isTLS ? "https" : "http")",
                 "set-header x-forwarded-port \(port.number)", "set-header x-forwarded-host %[req.fhdr(host)]",
@@ -151,7 +151,7 @@ struct HAProxyConfiguration: Sendable {
             + ["set-var(txn.path) path", "set-pathq %[var(txn.sent)]%[var(txn.query)]" + isOdd]
     }()
 
-    /// Stands for the port's own TLS frontend among the rules for passthrough.
+    /// The placeholder action for the port's own TLS frontend among the passthrough rules.
     private static let termination = RoutingAction(target: .status(0))
 
     private mutating func addPassthrough(
@@ -200,7 +200,7 @@ struct HAProxyConfiguration: Sendable {
         return " ssl crt-list \(port.number).list alpn h2,http/1.1" + (list.standard == nil ? " strict-sni" : "")
     }
 
-    /// Equal actions share a backend, and so its connections.
+    /// Returns the name of an action's backend, adding it if needed. Equal actions share a backend and its connections.
     private mutating func backend(for action: RoutingAction) -> String {
         if let name = self.backendNames[action] { return name }
         var name = "b\(self.backendNames.count)"

@@ -1,14 +1,14 @@
 internal import Core
 internal import Linux
 
-/// Brings HAProxy to a routing table and its endpoints, from whatever state it is in.
+/// Makes HAProxy serve a routing table and its endpoints, whatever state it is in.
 struct HAProxyDriver {
     /// The time that HAProxy gets to take a configuration, and the interval at which it is asked meanwhile.
     private static let reloadTime = Duration.seconds(60)
     private static let pollInterval = Duration.milliseconds(20)
 
-    /// HAProxy names one bad certificate for each check of its configuration. After so many of one namespace, the rest
-    /// of that namespace's new certificates wait for the next pass, so that they do not hold up everybody's changes.
+    /// HAProxy names one bad certificate per check of its configuration. After this many from one namespace, the rest
+    /// of that namespace's new certificates wait for the next pass, so that they do not delay everybody's changes.
     private static let refusalsPerPassMax = 4
 
     private let process: HAProxyProcess
@@ -25,8 +25,9 @@ struct HAProxyDriver {
 
     init(process: HAProxyProcess, clock: any WallClock) { (self.process, self.clock) = (process, clock) }
 
-    /// Changes servers by the run-time API, and reloads only for anything else.
-    /// - Parameter localAddresses: the node's own. At a port of the table HAProxy would connect to itself without end.
+    /// Changes servers through the run-time API, and reloads only for other changes.
+    /// - Parameter localAddresses: the node's own addresses. Endpoints there at a port of the table are left out,
+    ///   because HAProxy would connect to itself in a loop.
     mutating func apply(
         _ table: RoutingTable,
         localAddresses: Set<IPAddress> = [],
@@ -82,7 +83,7 @@ struct HAProxyDriver {
 
     private static func namespace(ofKeyPair name: String) -> Substring { name.split(separator: "/").first ?? "" }
 
-    /// Nil if none runs. One that does not answer is ended.
+    /// Returns the digest of the running configuration; nil if HAProxy is not running. A hung HAProxy is killed.
     private func runningDigest() async throws -> String? {
         guard self.process.isRunning else { return nil }
         do {
@@ -107,7 +108,7 @@ struct HAProxyDriver {
         throw IngressError("haproxy has not taken its configuration within \(Self.reloadTime)")
     }
 
-    /// False if that takes a reload.
+    /// Updates the servers through the run-time API; returns false if a reload is needed instead.
     private mutating func updateServers(of configuration: HAProxyConfiguration, to plan: ServerPlan) async throws
         -> Bool
     {

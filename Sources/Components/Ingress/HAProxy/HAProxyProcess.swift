@@ -3,13 +3,13 @@ internal import Linux
 
 /// HAProxy in master-worker mode, as a daemon that outlives this process and is found again by its directory.
 package struct HAProxyProcess: Sendable {
-    /// After so long without an answer HAProxy is taken to hang.
+    /// The time without an answer after which HAProxy is considered hung.
     private static let timeoutMilliseconds: Int32 = 30_000
-    /// A line of commands must fit into HAProxy's buffer.
+    /// The number of commands per line, limited so that a line fits into HAProxy's buffer.
     private static let commandsPerLineMax = 50
 
     let directory: String
-    /// The name of its control group; nil: that of this process.
+    /// The name of HAProxy's cgroup; nil to use this process's.
     private let cgroup: String?
 
     private var configurationPath: String { "\(self.directory)/haproxy.cfg" }
@@ -23,14 +23,14 @@ package struct HAProxyProcess: Sendable {
     /// The path of the program; nil where it is not installed.
     static var program: String? { ["/usr/sbin/haproxy", "/usr/local/sbin/haproxy"].first(where: Files.exists) }
 
-    /// Ends it, and removes its files, which hold private keys.
+    /// Kills HAProxy and removes its files, which hold private keys.
     package func stop() async throws {
         guard Files.exists(self.directory) else { return }
         try await self.kill()
         try Files.removeTree(self.directory)
     }
 
-    /// Ends all its processes at once.
+    /// Kills all of HAProxy's processes at once.
     package func kill() async throws {
         try await offloaded {
             // A master that is reloading may fork once more.
@@ -42,7 +42,7 @@ package struct HAProxyProcess: Sendable {
         }
     }
 
-    /// True if it runs. A master that reloads is for a moment without its PID file and its command line.
+    /// True if HAProxy is running. A reloading master briefly lacks its PID file and its command line.
     var isRunning: Bool {
         if Files.line(self.pidPath).flatMap({ Int32($0) }).map(self.isOwn) == true { return true }
         // One search can miss both a worker that ends meanwhile and its successor; a second finds the successor.
@@ -53,15 +53,15 @@ package struct HAProxyProcess: Sendable {
         ((try? Files.names(in: "/proc")) ?? []).compactMap { Int32($0) }.filter(self.isOwn)
     }
 
-    /// True for its master and its workers.
+    /// True if the PID is this HAProxy's master or one of its workers.
     func isOwn(_ pid: Int32) -> Bool {
         let words = ((try? Files.read("/proc/\(pid)/cmdline")) ?? []).split(separator: 0)
         return words.first?.suffix(8).elementsEqual("/haproxy".utf8) == true
             && words.contains { $0.elementsEqual(self.configurationPath.utf8) }
     }
 
-    /// Writes a configuration for the next start or reload, unless HAProxy refuses it.
-    /// - Returns: its complaint.
+    /// Writes a configuration for the next start or reload, unless HAProxy rejects it.
+    /// - Returns: HAProxy's error message; nil on success.
     func install(_ text: String, files: [String: String]) async throws -> String? {
         try await offloaded {
             try Files.makeRestricted(self.directory)
@@ -79,7 +79,7 @@ package struct HAProxyProcess: Sendable {
         }
     }
 
-    /// Starts it with the installed configuration.
+    /// Starts HAProxy with the installed configuration.
     func start() async throws {
         let arguments = [
             "-W", "-D", "-f", self.configurationPath, "-p", self.pidPath, "-S", "\(self.socketPath),mode,600",
@@ -122,7 +122,7 @@ package struct HAProxyProcess: Sendable {
         }
     }
 
-    /// Makes its control groups, where they can be made, and returns their directories.
+    /// Creates HAProxy's cgroups where that is possible, and returns their directories.
     private func makeGroups() -> [String] {
         guard let cgroup = self.cgroup, let layout = (try? LinuxSystemCalls().mountTable()).map(CgroupLayout.init)
         else { return [] }
@@ -135,7 +135,7 @@ package struct HAProxyProcess: Sendable {
     /// Runs the program until it has ended or become a daemon; returns its alerts if it fails.
     private func run(_ arguments: [String], in groups: [String] = []) throws -> String? {
         guard let program = Self.program else { throw IngressError("haproxy is not installed (Debian: haproxy)") }
-        // It is to inherit neither our control groups nor our protection from the OOM killer.
+        // HAProxy must inherit neither our cgroups nor our protection from the OOM killer.
         let script = """
             while [ "$1" != -- ]; do echo 0 > "$1/cgroup.procs"; shift; done; shift
             echo 0 > /proc/self/oom_score_adj; exec "$@" 2>&1

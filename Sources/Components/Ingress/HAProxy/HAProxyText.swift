@@ -3,7 +3,7 @@ internal import Core
 /// The escaping of HAProxy's configuration. Every string of a routing table goes through one of these functions, so
 /// that no table, whoever wrote it, can add a word or a line.
 enum HAProxyText {
-    /// A name of a host, a header field or a Service, fit for any place. Valid names stay as they are.
+    /// Sanitizes the name of a host, a header field or a Service for use anywhere. Valid names are unchanged.
     static func name(_ text: String) -> String {
         let kept = text.utf8.map { Self.isPlain($0) ? $0 : UInt8(ascii: "_") }
         return kept.isEmpty ? "_" : String(decoding: kept, as: UTF8.self)
@@ -12,12 +12,12 @@ enum HAProxyText {
     /// True if `name` leaves the text as it is.
     static func isName(_ text: String) -> Bool { Self.name(text) == text }
 
-    /// A path as clients send it, without white space: fit for a key of a map file.
+    /// Percent-encodes a path as clients send it. The result has no white space, so it can be a key of a map file.
     static func path(_ text: String) -> String {
         PercentEncoding.encode(text, keeping: "/%!$&'()*+,;=:@[]|^")
     }
 
-    /// One word that a log format, which is what the values of rules are, expands to the text itself.
+    /// Escapes text as one word that expands to the text itself in a log format, which is the syntax of rules' values.
     static func literal(_ text: String) -> String {
         let parts = text.utf8.filter { $0 >= 0x20 && $0 != 0x7F }.map { byte in
             if byte == UInt8(ascii: "%") { return "%%" }

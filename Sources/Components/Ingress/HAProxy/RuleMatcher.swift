@@ -7,7 +7,7 @@
 /// Once a level has found that the host has an owner, `txn.scope` holds the owner's `RoutingScope`. The keys of the
 /// wider levels include that variable, so that from then on only the rules of that scope can match.
 struct RuleMatcher {
-    /// A kind of host pattern; the less is tried first.
+    /// A kind of host pattern. Lesser levels are tried first.
     private enum Level: Hashable, Comparable {
         case exact
         case wildcard(negatedLabels: Int, depth: Depth)
@@ -26,7 +26,7 @@ struct RuleMatcher {
         }
     }
 
-    /// An entry of a map: a host's domain, above the exact level `@` and a scope, then a path and a slash.
+    /// The key of a map entry: a host's domain, then `@` and a scope (except at the exact level), a path and a slash.
     private struct Point: Hashable {
         var key: String
         var isExact: Bool
@@ -34,7 +34,7 @@ struct RuleMatcher {
 
     /// `http-request` or `tcp-request content`.
     let directive: String
-    /// Unique in the configuration.
+    /// The matcher's name, which is unique in the configuration.
     let name: String
     private(set) var lines = ["acl routed var(txn.route) -m found"]
     /// The map files by their names.
@@ -109,7 +109,7 @@ struct RuleMatcher {
         return fallbacks
     }
 
-    /// Sets a variable to what converters make of the part of the host that a level looks at.
+    /// Sets a variable by applying converters to the part of the host that a level matches.
     private mutating func set(_ variable: String, at level: Level, by converters: String) {
         var (host, condition) = (level == .any ? "str()" : "var(txn.host)", "!routed")
         if case .wildcard(let last, let depth) = level {

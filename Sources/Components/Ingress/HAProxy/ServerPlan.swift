@@ -5,7 +5,7 @@ internal import Core
 /// Every backend has its own copy of its Service's endpoints, and tenants choose the number of both. So their total is
 /// limited, and shared fairly among the namespaces and, within each, among its backends.
 struct ServerPlan: Sendable {
-    /// With the spare servers, this is about 500 MB of HAProxy's memory.
+    /// The limit on servers. With the spare servers, it amounts to about 500 MB of HAProxy's memory.
     static let serversMax = 50_000
 
     /// A sentence for each namespace that has endpoints left out.
@@ -13,7 +13,7 @@ struct ServerPlan: Sendable {
     private var servers: [ServiceBackend: [ServerAddress]] = [:]
 
     /// - Parameters:
-    ///   - services: the Service of each backend, as often as it has backends.
+    ///   - services: the Service of each backend, repeated if it has several backends.
     ///   - isUsable: false for an endpoint to which no request may go.
     init(
         for services: [ServiceBackend],

@@ -6,12 +6,12 @@ struct ServerAddress: Hashable, Sendable {
     var port: Int
 }
 
-/// The servers of a running HAProxy. Each backend has more than its Service has endpoints, so that the run-time API can
-/// give spare ones an address. Servers that 2.6 adds at run time would not reuse their connections.
+/// The servers of a running HAProxy. Each backend has more servers than its Service has endpoints, so that the run-time
+/// API can give spare ones an address. Servers that HAProxy 2.6 adds at run time would not reuse their connections.
 struct ServerSlots {
     private struct Slot {
         var name: String
-        /// Nil in maintenance.
+        /// The server's address; nil while it is in maintenance.
         var server: ServerAddress?
         var secondsUnchanged: Int
     }
@@ -38,12 +38,12 @@ struct ServerSlots {
         }
     }
 
-    /// The commands that give a backend these endpoints, new ones before old ones go; nil if it has too few servers.
+    /// Returns the commands that give a backend these endpoints, additions first; nil if it has too few spare servers.
     func commands(for backend: String, endpoints: [ServerAddress]) -> [String]? {
         let slots = self.backends[backend] ?? []
         let (present, wanted) = (Set(slots.compactMap(\.server)), Set(endpoints))
         let missing = endpoints.filter { !present.contains($0) }
-        // The longest unused first: another may still have connections to its former pod.
+        // The longest unused slot is taken first, because another may still have connections to its former pod.
         let spare = slots.filter { $0.server == nil }.sorted { $0.secondsUnchanged > $1.secondsUnchanged }
         guard missing.count <= spare.count else { return nil }
         let added = zip(spare, missing).flatMap { slot, server in

@@ -27,10 +27,10 @@ enum HostPattern: Hashable, Codable, Sendable {
         }
     }
 
-    /// The host as an object has it.
+    /// The host as it is written in an API object.
     var text: String { self == .any || self == .exact(self.domain) ? self.domain : "*." + self.domain }
 
-    /// False unless the domain is a DNS name in lower case. Any other could be a second spelling of somebody's host.
+    /// True for `.any` or a lower-case DNS name. Anything else could be a second spelling of somebody's host.
     var isValid: Bool { self == .any || NameRules.dnsSubdomain(self.domain).isEmpty }
 
     /// The wildcards that cover all its names, the narrowest first.

@@ -4,20 +4,21 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Wire
 
-/// The routing table as Secrets in `kube-system`, which are all the Secrets that a node may read for it.
+/// The routing table, stored as Secrets in `kube-system`. They are the only Secrets that a node may read for ingress.
 ///
-/// A table that is too large for one is cut into parts. The first, the head, is written last and has the digest of the
-/// whole, by which a reader knows parts that do not belong together.
+/// A table that is too large for one Secret is split into parts. The first, the head, is written last and has the
+/// digest of the whole, by which a reader detects parts that do not belong together.
 package enum PublishedTable {
     package static let namespace = "kube-system"
     /// The names of the Secrets, the head's first.
     package static let names = ["martlet-ingress"] + (1..<16).map { "martlet-ingress-\($0)" }
 
     static let head = ObjectKey(namespace: Self.namespace, name: Self.names[0])
-    /// A Secret holds 1 MiB.
+    /// The size limit of one part, because a Secret holds 1 MiB.
     private static let partBytesMax = 1_000_000
 
-    /// The Secrets for a table. That of an empty one has no data: a head that is missing was deleted by somebody else.
+    /// Returns the Secrets for a table. An empty table gives a head without data, so a missing head means that somebody
+    /// else deleted it.
     static func secrets(for table: RoutingTable) throws -> [CoreV1.Secret] {
         guard !table.ports.isEmpty else { return [Self.secret(0, data: [:])] }
         let encoder = JSONEncoder()
@@ -37,7 +38,7 @@ package enum PublishedTable {
     /// The bytes that a part of a table takes when it is published.
     static func size(of part: some Encodable) -> Int { (try? JSONEncoder().encode(part).count) ?? 0 }
 
-    /// The same for a text, without its quotes and without encoding it.
+    /// Returns the published size of a text, without its quotes and without encoding it.
     static func size(ofText text: String) -> Int {
         text.utf8.reduce(0) { $0 + ($1 < 0x20 ? 6 : "\"\\".utf8.contains($1) ? 2 : 1) }
     }

@@ -15,7 +15,7 @@ struct RoutingAction: Hashable, Codable, Sendable {
         case requestHeader(HeaderChange)
         case responseHeader(HeaderChange)
         case replacePath(String)
-        /// Both without a slash at the end.
+        /// Replaces a path prefix. Neither string ends with a slash.
         case replacePrefix(String, with: String)
         case mirror(ServiceBackend, numerator: Int, denominator: Int)
     }
@@ -37,7 +37,7 @@ struct RoutingAction: Hashable, Codable, Sendable {
         var statuses: [Int] = []
     }
 
-    /// The longest timeout that HAProxy takes, which stands for none: nearly 25 days.
+    /// The longest timeout that HAProxy accepts, nearly 25 days. It stands for no timeout.
     static let timeoutMillisecondsMax = Int(Int32.max)
 
     var target: Target

@@ -1,4 +1,4 @@
-/// A match on requests, and the actions among which those that match are shared.
+/// A match on requests, and the weighted actions among which the matching requests are split.
 struct RoutingRule: Hashable, Codable, Sendable {
     /// A match on the path.
     enum Path: Hashable, Codable, Sendable {
@@ -30,14 +30,14 @@ struct RoutingRule: Hashable, Codable, Sendable {
         var action: RoutingAction
     }
 
-    /// A line of HAProxy's configuration has 64 words at most.
+    /// The limit on conditions, because a line of HAProxy's configuration has at most 64 words.
     static let conditionsMax = 40
 
     var host = HostPattern.any
     var path = Path.prefix("")
     var conditions: [Condition] = []
     var choices: [Choice]
-    /// The scopes whose narrower hosts it may serve: its namespace's, and for a route its Gateway's.
+    /// The scopes whose narrower hosts the rule may serve: its namespace's and, for a route, its Gateway's.
     var scopes: [RoutingScope]?
 }
 

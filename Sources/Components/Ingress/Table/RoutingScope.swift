@@ -11,6 +11,6 @@ struct RoutingScope: RawRepresentable, Hashable, Codable, Sendable {
 
     init(namespace: String) { self.rawValue = namespace }
 
-    /// The name of a namespace has no dots, so this is the scope of no namespace and of no other Gateway.
+    /// Creates a Gateway's scope. Namespace names have no dots, so it collides with no namespace or other Gateway.
     init(gateway: ObjectKey) { self.rawValue = "\(gateway.namespace).\(gateway.name)" }
 }

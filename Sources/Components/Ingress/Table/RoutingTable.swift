@@ -8,7 +8,7 @@ package struct RoutingTable: Hashable, Codable, Sendable {
         var rules: [RoutingRule] = []
         /// The rules for TLS connections that are passed on as they are, by their server name.
         var passthrough: [RoutingRule] = []
-        /// Of those for the same host the first is shown.
+        /// The certificates. If several are for the same host, the first is served.
         var certificates: [Certificate] = []
     }
 
@@ -17,7 +17,7 @@ package struct RoutingTable: Hashable, Codable, Sendable {
         var host: HostPattern
         /// A key of `keyPairs`.
         var keyPair: String
-        /// As for a rule.
+        /// The scopes whose narrower hosts the certificate may serve, as in `RoutingRule.scopes`.
         var scopes: [RoutingScope]?
     }
 
@@ -28,11 +28,11 @@ package struct RoutingTable: Hashable, Codable, Sendable {
         var scope: RoutingScope
     }
 
-    /// In the order of their numbers.
+    /// The ports, sorted by number.
     var ports: [Port] = []
     /// Certificate chains with their private keys (PEM), by the `namespace/name` of their Secrets.
     var keyPairs: [String: String] = [:]
-    /// Nil if there are none, as in a table that an earlier release has published.
+    /// The hosts that have an owner; nil if there are none, as in a table that an earlier release published.
     var ownedHosts: [OwnedHost]?
 
     /// Adds to a port, which is opened if need be.

@@ -3,7 +3,7 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Wire
 
-/// The translation of all Ingresses and Gateways of a cluster: the routing table, and what each object is told.
+/// The translation of all Ingresses and Gateways of a cluster into the routing table, statuses and problems.
 struct ClusterTranslation: Sendable {
     /// The state that one pass hands to the next.
     struct Memory: Sendable {
@@ -21,7 +21,7 @@ struct ClusterTranslation: Sendable {
     let statuses: [GatewayTranslation.Update]
     let memory: Memory
 
-    /// This takes time in proportion to the objects and the table, which can be seconds.
+    /// Translates the cluster. The time is proportional to the objects and the table, and can be seconds.
     init(world: World, documents: GatewayDocuments, ports: IngressPorts, memory: Memory, now: Instant) {
         let services = ServiceDirectory(world)
         var gateways = GatewayTranslation(documents, world: world, ports: ports, services: services, now: now)
@@ -50,8 +50,8 @@ struct ClusterTranslation: Sendable {
         return FieldProblem("NoIngressNode", at: "status.loadBalancer", text)
     }
 
-    /// The addresses of the ready nodes that serve ingress, external ones if they have such.
-    /// A Gateway's status takes 16.
+    /// Returns the addresses of the ready ingress nodes, preferring external ones; at most 16, as in a Gateway's
+    /// status.
     private static func addresses(in world: World, of selector: LabelSelector) -> [String] {
         let serving = world.list(CoreV1.Node.self).filter { selector.matches($0.metadata.labels) }
         let ready = serving.map(\.status).filter { status in

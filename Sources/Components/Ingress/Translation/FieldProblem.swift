@@ -1,13 +1,13 @@
-/// A field that cannot be carried out, for an event or a condition.
+/// A problem with a field that cannot be applied, reported in an event or a condition.
 struct FieldProblem: Error, Hashable, Sendable {
-    /// The reason for a host, or a part of one, that somebody else has.
+    /// The reason for a host, or a part of one, that belongs to somebody else.
     static let hostConflict = "HostConflict"
-    /// The reason for what a namespace has no room for.
+    /// The reason for an object that exceeds its namespace's share.
     static let shareExceeded = "NamespaceShareExceeded"
 
-    /// One word: the Gateway API's, where it has one.
+    /// The one-word reason, taken from the Gateway API if it defines one.
     var reason: String
-    /// Begins with the field's path.
+    /// The message, which begins with the field's path.
     var message: String
 
     init(_ reason: String, at field: String, _ text: String) {

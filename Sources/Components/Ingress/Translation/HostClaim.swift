@@ -20,7 +20,7 @@ struct HostClaim: Hashable, Sendable {
         }
     }
 
-    /// Reads the claims in the ConfigMap, leaving out lines that are none.
+    /// Parses the claims in the ConfigMap, skipping malformed lines.
     static func all(in configMap: CoreV1.ConfigMap) -> [HostClaim] {
         (configMap.data["claims"] ?? "").split(separator: "\n").compactMap { line in
             let words = line.split(separator: " ").map(String.init)

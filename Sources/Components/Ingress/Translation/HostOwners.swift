@@ -12,7 +12,7 @@ struct HostOwners {
         var guests: Set<String>
         var gateways: Set<ObjectKey>
         var scope: RoutingScope
-        /// The narrowest wildcard that covered the host when it was claimed. Its owner has a say as well.
+        /// The narrowest wildcard that covered the host when it was claimed. Its owner must consent as well.
         var wildcard: HostPattern?
 
         func admits(_ namespace: String, through gateway: ObjectKey?) -> Bool {

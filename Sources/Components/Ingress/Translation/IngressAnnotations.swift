@@ -6,7 +6,7 @@ struct IngressAnnotations {
     struct Canary {
         var weight = 0
         var total = 100
-        /// Each decides by itself, the first before the others.
+        /// The conditions that override the weight. The first that matches decides.
         var overrides: [(condition: RoutingRule.Condition, isCanary: Bool)] = []
     }
 
@@ -14,16 +14,16 @@ struct IngressAnnotations {
         "nginx.ingress.kubernetes.io", "haproxy.org", "haproxy-ingress.github.io", "ingress.kubernetes.io",
         "traefik.ingress.kubernetes.io",
     ]
-    /// Other names for ingress-nginx's.
+    /// Other controllers' annotation names, mapped to ingress-nginx's.
     private static let synonyms = [
         "allowlist-source-range": "whitelist-source-range", "allow-list": "whitelist-source-range",
         "whitelist": "whitelist-source-range", "timeout-server": "proxy-read-timeout",
     ]
-    /// Without these an Ingress would be open to more clients than its author means it to be.
+    /// The prefixes of access control annotations. Ignoring one would open an Ingress to more clients than intended.
     private static let guards = [
         "auth-", "denylist-", "deny-list", "blacklist", "client-ca", "oauth", "router.middlewares",
     ]
-    /// The same for the words of a snippet of another proxy's configuration.
+    /// The words that indicate access control in a snippet of another proxy's configuration.
     private static let guardingDirectives = ["deny", "auth", "return 40"]
 
     private(set) var rewriteTarget: String?
@@ -37,7 +37,7 @@ struct IngressAnnotations {
     private(set) var sources: [RoutingAction.Filter] = []
     private(set) var hostHeader: [RoutingAction.Filter] = []
     private(set) var canary: Canary?
-    /// True if its requests are refused, because it asks for a protection that it cannot get.
+    /// True if the Ingress's requests are refused, because it asks for an access control that is not supported.
     private(set) var isClosed = false
     private(set) var problems: [FieldProblem] = []
 

@@ -1,15 +1,15 @@
 internal import KubernetesAPI
 internal import Wire
 
-/// The reading of an Ingress's path, with its `rewrite-target`.
+/// Parses an Ingress's path together with its `rewrite-target`.
 ///
-/// No regular expression reaches HAProxy, where one could cost every request of the cluster its time.
+/// No regular expression reaches HAProxy, where one could slow down every request of the cluster.
 enum IngressPath {
     /// The ends of the expressions that mean a prefix, each with the group that holds the rest of the path.
     private static let prefixSuffixes = [("(/|$)(.*)", "$2"), ("/(.*)", "$1"), ("/.*", nil), ("/*", nil)]
     private static let metacharacters = "*()[]{}|^$+?\\"
 
-    /// The longest prefix below which all lies that an expression can match.
+    /// Returns the longest path prefix that contains everything that a regular expression can match.
     static func enclosing(_ expression: String) -> RoutingRule.Path {
         let literal = expression.utf8.prefix(TableBuilder.pathBytesMax).prefix {
             !Self.metacharacters.utf8.contains($0)

@@ -30,7 +30,7 @@ struct IngressTranslation {
         var scopes: [RoutingScope] { [RoutingScope(namespace: self.key.namespace)] }
     }
 
-    /// The most that a rule takes without its host, path, namespace and filters.
+    /// The maximum size of a rule in bytes, without its host, path, namespace and filters.
     private static let ruleBytes = 500
 
     /// The Ingresses that are ours, each with its problems.
@@ -54,7 +54,7 @@ struct IngressTranslation {
             let annotations = work.run { IngressAnnotations(ingress.metadata.annotations) }
             return Source(key: ObjectKey(ingress.metadata), ingress: ingress, annotations: annotations)
         }
-        // A canary needs the Ingress beside which it stands.
+        // Canaries come last, because each needs its main Ingress.
         self.sources = all.filter { $0.annotations.canary == nil } + all.filter { $0.annotations.canary != nil }
         var filterBytesMax: [String: Int] = [:]
         for (index, source) in self.sources.enumerated() {
@@ -116,7 +116,7 @@ struct IngressTranslation {
         for key in self.problems.keys { self.problems[key]?.append(problem) }
     }
 
-    /// An upper bound on an Ingress's part of the table. Each rule repeats its filters, and stands on two ports.
+    /// Returns an upper bound on an Ingress's size in the table. Each rule repeats its filters, and is on two ports.
     private static func size(of source: Source, filterBytes: Int) -> (rules: Int, bytes: Int) {
         let spec = source.ingress.spec
         let hosts = spec.rules.map(\.host)
@@ -246,7 +246,8 @@ struct IngressTranslation {
         }
     }
 
-    /// A guarded path that cannot be read closes the prefix around it, or its requests would go to an open rule.
+    /// Parses a path. If the path of an access-controlled Ingress is invalid, the enclosing prefix answers 503, because
+    /// its requests would otherwise go to an unprotected rule.
     private mutating func read(
         _ path: NetworkingV1.HTTPIngressPath,
         of host: HostPattern,
@@ -273,7 +274,8 @@ struct IngressTranslation {
         return Entry(owner: source.key, rules: [rule], redirects: redirects)
     }
 
-    /// A backend that cannot be found answers 503: its requests must not go to a shorter path's.
+    /// Returns the action for a backend. A missing backend answers 503, so that its requests do not go to a shorter
+    /// path.
     private mutating func action(
         _ backend: NetworkingV1.IngressBackend,
         source: Source,
@@ -351,7 +353,7 @@ struct IngressTranslation {
                 "this host and path are taken by the Ingress \(entry.owner)"
             )
         }
-        // As in ingress-nginx, a canary has all but its backend from the other Ingress.
+        // As in ingress-nginx, a canary takes everything but its backend from the main Ingress.
         var action = main
         if case .service = main.target { action.target = own.target }
         var shared = rule

@@ -2,7 +2,7 @@ internal import Identity
 internal import SwiftASN1
 internal import X509
 
-/// The check of TLS Secrets. It remembers its verdicts from one pass to the next, as reading a key takes long.
+/// Validates TLS Secrets. Results are cached from one pass to the next, because parsing a key is slow.
 struct KeyPairChecks: Sendable {
     private var current: [KeyPair: String?] = [:]
     private var former: [KeyPair: String?] = [:]
@@ -27,8 +27,8 @@ struct KeyPairChecks: Sendable {
         return key.publicKey == leaf.publicKey ? nil : "tls.key is not the key of the first certificate in tls.crt"
     }
 
-    /// The first PEM block whose label ends so. Comments and `EC PARAMETERS` often come before it.
-    /// Not by `PEMBlock`, which passes over headers and broken blocks: HAProxy gets the text as it is and refuses them.
+    /// Returns the first PEM block whose label ends with `label`. Comments and `EC PARAMETERS` often come before it.
+    /// `PEMBlock` is not used because it skips headers and broken blocks, which HAProxy gets unchanged and rejects.
     private static func block(_ label: String, in text: String) -> String? {
         let lines = text.split(whereSeparator: \.isNewline)
         guard let begin = lines.firstIndex(where: { $0.hasPrefix("-----BEGIN") && $0.hasSuffix("\(label)-----") }),

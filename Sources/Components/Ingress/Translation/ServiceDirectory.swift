@@ -32,7 +32,7 @@ struct ServiceDirectory {
         }
     }
 
-    /// The problem of a port that a LoadBalancer has: a listener there would take the Service's addresses away.
+    /// Returns the problem if a LoadBalancer Service has the port. A listener there would take its addresses away.
     func conflict(onPort port: Int, at field: String) -> FieldProblem? {
         self.balancers[port].map {
             FieldProblem("PortUnavailable", at: field, "port \(port) is the LoadBalancer \($0)'s")

@@ -3,17 +3,17 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Wire
 
-/// The routing table while Ingresses and Gateways add to it, within the hosts and the room that each namespace has.
+/// Builds the routing table from Ingresses and Gateways, within the hosts and the space that each namespace has.
 ///
-/// Room is counted in bytes of the published table. That one measure also limits rules, backends, certificates and
+/// Space is counted in bytes of the published table. That one measure also limits rules, backends, certificates and
 /// ports, since each of them is charged a minimum.
 struct TableBuilder {
     /// The limits of one object.
     static let rulesPerObjectMax = 2000
     static let bytesPerObjectMax = 3_000_000
-    /// The room for all namespaces. With the owners of hosts it fits into the Secrets of `PublishedTable`.
+    /// The space for all namespaces. Together with the host owners, it fits into the Secrets of `PublishedTable`.
     static let bytesMax = 14_000_000
-    /// The most that an action takes without its filters. Each can be a backend of its own.
+    /// The maximum size of an action in bytes, without its filters. Each action can be a backend of its own.
     static let actionBytes = 450
     static let pathBytesMax = 1024
     /// The charge for a key pair is its size, within this range. A larger one is refused.
@@ -27,7 +27,7 @@ struct TableBuilder {
     private var shares: FairShares<String>
     /// The Secrets that are asked for and exist, each read once.
     private var secrets: [ObjectKey: KeyPair] = [:]
-    /// The outcome for each Secret, by the namespaces that have paid for it.
+    /// The result of reading each Secret, by the namespaces that have been charged for it.
     private var keyPairs: [String: [ObjectKey: (pem: String, flaw: String?)]] = [:]
 
     init(
@@ -54,7 +54,7 @@ struct TableBuilder {
         self.table.ownedHosts = ownedHosts.isEmpty ? nil : ownedHosts
     }
 
-    /// Makes room for the rules of one object.
+    /// Reserves space for the rules of one object.
     mutating func reserve(_ size: (rules: Int, bytes: Int), for namespace: String) throws(FieldProblem) {
         guard size.rules <= Self.rulesPerObjectMax, size.bytes <= Self.bytesPerObjectMax else {
             throw .unsupported(
@@ -92,7 +92,7 @@ struct TableBuilder {
         return outcome?.pem ?? ""
     }
 
-    /// Serves a key pair for a host. Only so does a key get to the nodes.
+    /// Serves a key pair for a host. This is the only way in which a key reaches the nodes.
     mutating func serve(
         _ keyPair: (secret: ObjectKey, pem: String),
         for host: HostPattern,
@@ -105,7 +105,7 @@ struct TableBuilder {
         }
     }
 
-    /// Nil for a pair that is too large.
+    /// Returns the bytes charged for a key pair; nil if it is too large.
     private static func charge(for pair: KeyPair) -> Int? {
         let texts = [pair.certificatePEM, pair.privateKeyPEM]
         guard texts.reduce(0, { $0 + $1.utf8.count }) <= Self.keyPairBytes.upperBound else { return nil }

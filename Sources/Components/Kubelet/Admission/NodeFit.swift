@@ -1,8 +1,8 @@
 internal import KubernetesAPI
 internal import Wire
 
-/// The admission check that a pod fits this node. The scheduler has checked too, but not for pods that set `nodeName`
-/// themselves, and things change. Pure.
+/// The admission check that a pod fits this node. The scheduler checks too, but it skips pods that set `nodeName`
+/// themselves, and the node may have changed since. Pure.
 struct NodeFit {
     let node: CoreV1.Node
     /// The pods already on the node.
@@ -52,7 +52,7 @@ struct NodeFit {
         let taken = self.others.map { PodResources.requests(of: $0.spec) }
         let usual = ["cpu", "memory", "ephemeral-storage"]
         for name in usual + wanted.keys.sorted().filter({ !usual.contains($0) }) {
-            // What the node does not know of is the cluster's.
+            // A resource that the node does not advertise is a cluster-level resource, and is not checked here.
             guard let capacity = allocatable[name], let amount = wanted[name], amount > .zero else { continue }
             let used = taken.compactMap { $0[name] }.reduce(.zero, +)
             guard used + amount > capacity else { continue }

@@ -4,7 +4,7 @@ internal import KubernetesClient
 internal import Logging
 internal import Wire
 
-/// The node's admission of new pods and of resizes, beside the pods that were admitted before and are not over.
+/// Admits new pods and resizes, taking into account the pods that were admitted earlier and have not terminated.
 struct PodAdmission: Sendable {
     let context: KubeletContext
     let cluster: any PodCluster
@@ -13,20 +13,20 @@ struct PodAdmission: Sendable {
     let sysctls: SysctlAllowList
     let resources: ResourceManager?
 
-    /// The rejection of a pod; nil when it is admitted, and for pods that are on their way out.
+    /// Returns the reason to reject a pod; nil if it is admitted, is being deleted or has already terminated.
     func refusal(of pod: CoreV1.Pod, beside others: [CoreV1.Pod]) async -> PodEnd? {
         if pod.metadata.deletionTimestamp != nil || pod.status.isOver { return nil }
         let board = self.pressure.pressures
         let isShuttingDown = self.shutdown.isShuttingDown
         if let refusal = Self.refusal(of: pod, under: board, isShuttingDown: isShuttingDown) { return refusal }
-        // Asked of pods that run already, too: what is allowed may have changed with the kubelet.
+        // Running pods are checked too, because the allow list may have changed when the kubelet restarted.
         if let refusal = self.sysctls.refusal(of: pod) { return refusal }
         guard pod.status.startTime == nil else { return nil }
         do {
             guard let node = try await self.cluster.node(self.context.node.name) else { return nil }
             return GuardedWork(pod: pod).run { NodeFit(node: node, others: others).refusal(of: pod) }
         } catch {
-            // A static pod may be the API server itself.
+            // The pod is admitted anyway, because it may be the static pod of the API server itself.
             self.context.logger.debug("failed to get Node", metadata: [LogKey.error: "\(error)"])
             return nil
         }
@@ -34,20 +34,21 @@ struct PodAdmission: Sendable {
 
     /// Resize admission of a pod that the node runs.
     func answer(toResizeOf pod: CoreV1.Pod, beside others: [CoreV1.Pod]) async -> PodResize.Admission {
-        // CPUs of its own cannot become more or fewer.
+        // A container's number of exclusive CPUs cannot change.
         if self.resources?.cpus != nil, QualityOfService.of(pod.spec) == .guaranteed { return .infeasible }
         guard let node = try? await self.cluster.node(self.context.node.name) else { return .deferred }
         return NodeFit(node: node, others: others).answer(toResizeOf: pod)
     }
 
-    /// Short of memory only, the node takes what has requests; what it cannot do without always comes in, but not
-    /// while it shuts down.
+    /// Returns the reason to reject a pod because of node pressure or shutdown; nil if it is admitted. Under memory
+    /// pressure alone, only BestEffort pods that do not tolerate it are rejected. Critical pods are admitted under any
+    /// pressure, but not during a shutdown.
     static func refusal(
         of pod: CoreV1.Pod,
         under pressures: Set<NodePressure>,
         isShuttingDown: Bool = false
     ) -> PodEnd? {
-        // A pod that has started here was let in before.
+        // A pod that has already started on this node was admitted earlier.
         guard pod.status.startTime == nil else { return nil }
         if isShuttingDown {
             return .rejection("NodeShutdown", "Pod was rejected as the node is shutting down.")

@@ -9,7 +9,7 @@ struct SysctlAllowList: Sendable {
         case communication = "IPC"
         case network = "Net"
 
-        /// Nil for a parameter that is the whole machine's.
+        /// Returns nil for a sysctl that is not namespaced.
         init?(of name: String) {
             if name == "kernel.sem" || ["kernel.shm", "kernel.msg", "fs.mqueue."].contains(where: name.hasPrefix) {
                 self = .communication
@@ -34,8 +34,8 @@ struct SysctlAllowList: Sendable {
     /// Allows only the safe sysctls, as every node does.
     init() {}
 
-    /// - Parameter unsafe: what is allowed beside the safe ones, as in `kernel.msgmax` and `net.core.*`.
-    /// - Throws: when one of them would reach beyond the pod.
+    /// - Parameter unsafe: the sysctls to allow in addition to the safe ones, such as `kernel.msgmax` and `net.core.*`.
+    /// - Throws: if one of them is not known to be namespaced.
     init(unsafe: [String]) throws(OperationError) {
         for pattern in unsafe.map(NamespacePin.Parameter.dotted) {
             let isPrefix = pattern.hasSuffix("*")
@@ -62,7 +62,7 @@ struct SysctlAllowList: Sendable {
         guard self.names.contains(name) || self.prefixes.contains(where: name.hasPrefix),
             let namespace = Namespace(of: name)
         else { return "\"\(name)\" not allowlisted" }
-        // What a pod shares with the host, it would change for all.
+        // A sysctl in a namespace that the pod shares with the host would affect the whole node.
         let isShared = namespace == .network ? spec.hostNetwork : spec.hostIPC
         return isShared ? "\"\(name)\" not allowed with host \(namespace.rawValue) enabled" : nil
     }

@@ -2,8 +2,8 @@ internal import Core
 internal import RPC
 internal import Wire
 
-/// The container runtime as the kubelet sees it: CRI over gRPC, with a deadline on every call and the failures in the
-/// words that Kubernetes' events carry.
+/// The kubelet's client for the container runtime: CRI over gRPC, with a deadline on every call. Errors are worded as
+/// in Kubernetes' events.
 struct CRIClient: Sendable {
     private let rpc: GRPCClient
     /// Timeout of every CRI call except pulls and stops.
@@ -43,7 +43,7 @@ struct CRIClient: Sendable {
         return status
     }
 
-    /// - Throws: when the runtime has made something and does not say what it is called.
+    /// Returns `id`, or throws if the runtime left it empty in its response.
     private static func named(_ id: String, _ complaint: @autoclosure () -> String) throws(CRIError) -> String {
         guard id.isEmpty else { return id }
         throw CRIError(incomplete: complaint())
@@ -67,7 +67,7 @@ struct CRIClient: Sendable {
         _ = try await self.call(CRI.RuntimeService.updateRuntimeConfig, request)
     }
 
-    /// Every change of a container's state, as it happens.
+    /// Streams every change of a container's state.
     func events() -> RPCReader<CRI.ContainerEventResponse> {
         self.rpc.serverStream(CRI.RuntimeService.getContainerEvents, CRI.GetEventsRequest())
     }
@@ -79,7 +79,7 @@ struct CRIClient: Sendable {
             $0.config = config
             $0.runtimeHandler = handler
         }
-        // Network plug-ins may be slow, so a sandbox has twice the time.
+        // Network plugins may be slow, so creating a sandbox gets twice the timeout.
         let response = try await self.call(CRI.RuntimeService.runPodSandbox, request, timeout: self.timeout * 2)
         return try Self.named(response.podSandboxId, "PodSandboxId is not set for sandbox \"\(config.metadata.name)\"")
     }
@@ -102,7 +102,7 @@ struct CRIClient: Sendable {
         ).status
     }
 
-    /// All sandboxes, or those with labels.
+    /// Lists the sandboxes that have the given labels; all sandboxes by default.
     func listPodSandboxes(labels: [String: String] = [:]) async throws(CRIError) -> [CRI.PodSandbox] {
         var request = CRI.ListPodSandboxRequest()
         if !labels.isEmpty { request.filter.labelSelector = labels }
@@ -129,7 +129,7 @@ struct CRIClient: Sendable {
         _ = try await self.call(CRI.RuntimeService.startContainer, CRI.StartContainerRequest { $0.containerId = id })
     }
 
-    /// Returns when the container has ended, at the latest after its grace.
+    /// Stops a container, and returns when it has exited: at the latest after the grace period.
     func stopContainer(_ id: String, grace: Duration) async throws(CRIError) {
         let request = CRI.StopContainerRequest {
             $0.containerId = id
@@ -138,7 +138,7 @@ struct CRIClient: Sendable {
         _ = try await self.call(CRI.RuntimeService.stopContainer, request, timeout: self.timeout + grace)
     }
 
-    /// Changes what a container may use; what is not set stays as it is.
+    /// Updates a container's resource limits. Fields that are not set stay unchanged.
     func updateContainerResources(_ id: String, _ resources: CRI.LinuxContainerResources) async throws(CRIError) {
         let request = CRI.UpdateContainerResourcesRequest {
             $0.containerId = id
@@ -158,14 +158,14 @@ struct CRIClient: Sendable {
         ).status
     }
 
-    /// All containers, or those with labels.
+    /// Lists the containers that have the given labels; all containers by default.
     func listContainers(labels: [String: String] = [:]) async throws(CRIError) -> [CRI.Container] {
         var request = CRI.ListContainersRequest()
         if !labels.isEmpty { request.filter.labelSelector = labels }
         return try await self.call(CRI.RuntimeService.listContainers, request).containers
     }
 
-    /// Runs a command in a container to its end, however long that takes where `timeout` is zero.
+    /// Runs a command in a container and waits for it to exit. A `timeout` of zero means no limit.
     func execSync(
         _ id: String,
         _ command: [String],
@@ -202,7 +202,7 @@ struct CRIClient: Sendable {
         )
     }
 
-    /// Usage of all containers, or of those with labels.
+    /// Returns the usage of the containers that have the given labels; of all containers by default.
     func listContainerStats(labels: [String: String] = [:]) async throws(CRIError) -> [CRI.ContainerStats] {
         var request = CRI.ListContainerStatsRequest()
         if !labels.isEmpty { request.filter.labelSelector = labels }
@@ -216,7 +216,7 @@ struct CRIClient: Sendable {
 
     // MARK: Images
 
-    /// Nil when the runtime does not have it.
+    /// Returns an image's status; nil if the runtime does not have the image.
     func imageStatus(_ name: String) async throws(CRIError) -> CRI.Image? {
         let request = CRI.ImageStatusRequest { $0.image = Self.imageSpec(name) }
         let image = try await self.call(CRI.ImageService.imageStatus, request).image

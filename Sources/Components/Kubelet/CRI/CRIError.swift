@@ -2,7 +2,7 @@ internal import RPC
 
 /// A call to the runtime that failed.
 struct CRIError: Error, Sendable, CustomStringConvertible {
-    /// Nil when the runtime answered, but nothing that makes sense.
+    /// The gRPC status code; nil if the runtime answered, but with an incomplete response.
     var code: GRPCCode?
     /// The runtime's error message, or a description of its fault.
     var message: String
@@ -21,13 +21,13 @@ struct CRIError: Error, Sendable, CustomStringConvertible {
         }
     }
 
-    /// The runtime's answer lacks what every answer has.
+    /// Creates the error for a response that lacks a required field.
     init(incomplete message: String) {
         self.code = nil
         self.message = message
     }
 
-    /// As the events of a kubelet show it.
+    /// The error as kubelet events show it.
     var description: String {
         self.code.map { "rpc error: code = \($0.name) desc = \(self.message)" } ?? self.message
     }

@@ -3,13 +3,13 @@ internal import KubernetesAPI
 internal import Linux
 internal import Wire
 
-/// Asks the runtime what it holds of a pod.
+/// Queries the runtime for a pod's sandboxes and containers.
 struct CRIObserver: Sendable {
     let cri: CRIClient
-    /// The node's addresses, whose first one decides the order of a pod's.
+    /// The node's addresses. The family of the first one decides the order of a pod's addresses.
     var nodeIPs: [String] = []
 
-    /// Looks at one pod. `known` spares questions about containers that have ended, which no longer change.
+    /// Reads the state of one pod. Exited containers in `known` are not queried again, because they no longer change.
     func observe(podUID: String, known: PodObservation) async throws(CRIError) -> PodObservation {
         let labels = [KubernetesLabel.podUID: podUID]
         var sandboxes: [ObservedSandbox] = []
@@ -44,8 +44,8 @@ struct CRIObserver: Sendable {
         }
     }
 
-    /// Reads a sandbox's status. A pod has one address per IP family, first that of the node's primary one, whatever
-    /// a CNI provider has given it.
+    /// Converts a sandbox's status. However many addresses the CNI plugin assigned, a pod keeps one per IP family, and
+    /// the node's primary family comes first.
     static func sandbox(_ status: CRI.PodSandboxStatus, nodeIPs: [String]) -> ObservedSandbox {
         let ips = ([status.network.ip] + status.network.additionalIps.map(\.ip)).compactMap { IPAddress($0) }
         let primary = nodeIPs.first.flatMap { IPAddress($0) }?.family ?? .ipv4

@@ -1,4 +1,4 @@
-/// The labels and annotations by which a kubelet knows its sandboxes and containers again.
+/// The labels and annotations by which a kubelet recognizes its sandboxes and containers.
 enum KubernetesLabel {
     static let podName = "io.kubernetes.pod.name"
     static let podNamespace = "io.kubernetes.pod.namespace"

@@ -8,7 +8,7 @@ enum TerminationMessage {
     private static let logBytesMax = 2048
     private static let logLinesMax = 80
 
-    /// Nil when there are none.
+    /// Returns the container's termination message; nil if there is none.
     static func read(_ status: CRI.ContainerStatus) -> String? {
         let path = status.annotations[KubernetesLabel.terminationMessagePath]
         if let mount = status.mounts.first(where: { $0.containerPath == path }) {
@@ -22,7 +22,7 @@ enum TerminationMessage {
         return log.isEmpty ? nil : log
     }
 
-    /// The last lines of a log as `kubectl logs` shows them, or the end of those.
+    /// Returns the last lines of a log as `kubectl logs` shows them, cut to the last `logBytesMax` bytes.
     private static func tail(of path: String) -> String? {
         do throws(SyscallError) {
             let file = try ContainerLogFile(path: path)
@@ -41,7 +41,7 @@ enum TerminationMessage {
 
     private static func end(of path: String) -> String {
         guard let file = try? Descriptor(path: path, .readOnly) else { return "" }
-        // This fails where there is less, and all is read.
+        // The seek fails if the file is shorter, and then the whole file is read.
         _ = lseek(file.number, -off_t(Self.bytesMax), SEEK_END)
         let chunk = UnsafeMutableRawBufferPointer.allocate(byteCount: Self.bytesMax, alignment: 1)
         defer { chunk.deallocate() }

@@ -3,7 +3,7 @@ internal import RPC
 internal import Transport
 internal import Wire
 
-/// One CSI driver's node service, over its socket. Failures come in the words that Kubernetes' events carry.
+/// A client for one CSI driver's node service, over its socket. Errors are worded as in Kubernetes' events.
 struct CSIDriverClient: Sendable {
     private let http: HTTPClient
     private let rpc: GRPCClient
@@ -30,7 +30,7 @@ struct CSIDriverClient: Sendable {
         }
     }
 
-    /// The request with the kubelet's paths in it as the driver knows them.
+    /// Returns the request with the kubelet's paths translated to the paths that the driver sees.
     private func aliased<Request>(_ request: Request, _ paths: WritableKeyPath<Request, String>...) -> Request {
         guard let alias = self.alias else { return request }
         var request = request
@@ -49,7 +49,7 @@ struct CSIDriverClient: Sendable {
         return Set(response.capabilities.map(\.rpc.type.rawValue))
     }
 
-    /// Readies a volume for all pods of the node.
+    /// Stages a volume for all pods of the node (`NodeStageVolume`).
     func stage(_ request: CSI.NodeStageVolumeRequest) async throws(CRIError) {
         _ = try await self.call(CSI.NodeService.nodeStageVolume, self.aliased(request, \.stagingTargetPath))
     }
@@ -62,7 +62,7 @@ struct CSIDriverClient: Sendable {
         _ = try await self.call(CSI.NodeService.nodeUnstageVolume, self.aliased(request, \.stagingTargetPath))
     }
 
-    /// Shows a volume to one pod.
+    /// Publishes a volume to one pod (`NodePublishVolume`).
     func publish(_ request: CSI.NodePublishVolumeRequest) async throws(CRIError) {
         let request = self.aliased(request, \.stagingTargetPath, \.targetPath)
         _ = try await self.call(CSI.NodeService.nodePublishVolume, request)
@@ -82,7 +82,7 @@ struct CSIDriverClient: Sendable {
         return try await self.call(CSI.NodeService.nodeGetVolumeStats, request).usage
     }
 
-    /// Has a volume that has become larger show it.
+    /// Completes the expansion of a volume on the node (`NodeExpandVolume`).
     func expand(_ request: CSI.NodeExpandVolumeRequest) async throws(CRIError) {
         let request = self.aliased(request, \.stagingTargetPath, \.volumePath)
         _ = try await self.call(CSI.NodeService.nodeExpandVolume, request)

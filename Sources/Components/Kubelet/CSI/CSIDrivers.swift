@@ -8,7 +8,7 @@ internal import Wire
 ///
 /// State: `Mutex`.
 final class CSIDrivers: Sendable {
-    /// A driver that can be asked.
+    /// A registered driver.
     struct Driver: Sendable {
         var name: String
         var client: CSIDriverClient
@@ -22,9 +22,9 @@ final class CSIDrivers: Sendable {
     }
 
     private let drivers = Mutex<[String: Driver]>([:])
-    /// Told of drivers that come and go: who the node is to them; nil when one is gone.
+    /// Called with the driver's name and node info when a driver registers, and with nil info when it is removed.
     private let announce: @Sendable (String, CSI.NodeGetInfoResponse?) async throws -> Void
-    /// The kubelet's.
+    /// The kubelet's root directory.
     private let root: String
     private let clock: any WallClock
     private let logger: Logger
@@ -41,7 +41,7 @@ final class CSIDrivers: Sendable {
         self.clock = clock
     }
 
-    /// Takes in a driver; an earlier one of its name goes.
+    /// Registers a driver, replacing any earlier driver of the same name.
     func add(_ name: String, socket: String) async throws {
         let alias = try await FileThreads.run { CSIRootAlias(root: self.root, endpoint: socket) }
         let client = try CSIDriverClient(socket: socket, alias: alias, logger: self.logger)
@@ -64,15 +64,15 @@ final class CSIDrivers: Sendable {
 
     private static let announcementInterval = Duration.seconds(60)
 
-    /// Tells of all drivers again and again, until cancelled: the CSINode goes with the node's object, and others may
-    /// change either.
+    /// Announces all drivers periodically until cancelled, because the CSINode is deleted with its Node and others may
+    /// change either object.
     func keepAnnounced() async {
         while !Task.isCancelled {
             try? await self.clock.tick(every: Self.announcementInterval)
             for driver in self.drivers.withLock({ $0.values.sorted { $0.name < $1.name } }) {
                 do {
                     try await self.announce(driver.name, driver.info)
-                    // It may have gone meanwhile.
+                    // The driver may have been removed during the call.
                     if !self.has(driver.name) { try await self.announce(driver.name, nil) }
                 } catch {
                     self.logger.debug("failed to add driver to CSINode", metadata: [LogKey.error: "\(error)"])

@@ -3,10 +3,10 @@ internal import Wire
 
 /// Volume size and usage.
 extension CSIMounter {
-    /// A volume's usage, if its driver reports it.
+    /// Returns a volume's usage, if its driver reports it.
     /// - Parameters:
-    ///   - place: where it is mounted.
-    ///   - directory: the pod's.
+    ///   - place: the volume's mount path.
+    ///   - directory: the pod's directory.
     func usage(at place: String, ofPod directory: String) async -> FileSystemUsage? {
         guard let (record, driver) = await self.mounted(at: place, ofPod: directory), driver.can(.getVolumeStats) else {
             return nil
@@ -33,8 +33,8 @@ extension CSIMounter {
         await self.mounted(at: place, ofPod: directory)?.driver.can(.expandVolume) ?? false
     }
 
-    /// Has a mounted volume that has become larger show it.
-    /// - Parameter bytes: how large it has to be.
+    /// Completes the expansion of a mounted volume on the node.
+    /// - Parameter bytes: the required size.
     func expand(_ volume: CSIVolume, at place: String, ofPod directory: String, toBytes bytes: Int64) async throws {
         guard let (record, driver) = await self.mounted(at: place, ofPod: directory) else { return }
         let secrets = try await self.secrets(volume.expandSecret)
@@ -52,7 +52,7 @@ extension CSIMounter {
         }
     }
 
-    /// Nil for what no driver has mounted, or one that is gone.
+    /// Returns the record and driver of the volume at `place`; nil if it is not a CSI volume or its driver is gone.
     private func mounted(
         at place: String,
         ofPod directory: String

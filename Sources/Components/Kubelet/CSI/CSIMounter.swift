@@ -5,26 +5,26 @@ internal import KubernetesAPI
 internal import Linux
 internal import Wire
 
-/// Mounts and unmounts the volumes that CSI drivers manage. Every function may be repeated.
+/// Mounts and unmounts the volumes that CSI drivers manage. Every function is idempotent.
 struct CSIMounter: Sendable {
     let drivers: CSIDrivers
     let cluster: any PodCluster
     let system: any SystemCalls
     let nodeName: String
-    /// The kubelet's.
+    /// The kubelet's root directory.
     let root: String
-    /// One at a time for each volume: it is not unstaged while another pod is about to get it.
+    /// Serializes the operations on each volume, so that it is not unstaged while another pod is about to mount it.
     let lock = KeyedLock()
 
     // MARK: Mounting
 
-    /// Gives out a token of the pod's service account.
+    /// Issues a token for the pod's service account.
     typealias TokenSource = (CoreV1.ServiceAccountTokenProjection) async throws -> PayloadBuilder.Token
 
     /// A volume's host path: a directory, or a device for a block volume.
     struct Place: Sendable {
         var path: String
-        /// The driver wants to be asked again from time to time, to bring the volume up to date.
+        /// True if the driver wants periodic publish calls to refresh the volume (`requiresRepublish`).
         var isRepublished: Bool
     }
 
@@ -32,7 +32,7 @@ struct CSIMounter: Sendable {
     func mount(_ volume: CSIVolume, for pod: CoreV1.Pod, tokens: TokenSource) async throws -> Place {
         let paths = CSIPaths(root: self.root)
         let target = paths.target(volume, pod: pod.metadata.uid)
-        // There until the files are the group's: after a failure or a crash on the way, the setup is repeated.
+        // This marker exists until the `fsGroup` is applied, so that the setup is repeated after a failure or a crash.
         let unfinished = "\(paths.directory(volume, pod: pod.metadata.uid))/ownership-pending"
         let system = self.system
         let isMounted = try await FileThreads.run {
@@ -59,7 +59,7 @@ struct CSIMounter: Sendable {
                 let own = try ConfinedDirectory(creating: paths.directory(ofPod: uid), mode: 0o750)
                 try record.write(in: own.makeDirectory(paths.directory(volume, pod: uid), mode: 0o750))
                 let shared = try ConfinedDirectory(creating: paths.shared, mode: 0o750)
-                // A block volume's target is for the driver to make: a file that the device is mounted on.
+                // The driver itself creates a block volume's target: a file that the device is mounted on.
                 if volume.isBlock { try shared.makeDirectory(Files.parent(target), mode: 0o750) }
                 if !staging.isEmpty { try shared.makeDirectory(staging, mode: 0o750) }
             }
@@ -223,8 +223,8 @@ struct CSIMounter: Sendable {
 
     // MARK: Unmounting
 
-    /// Takes down all volumes of a pod, and what nobody else needs then.
-    /// - Parameter directory: the pod's.
+    /// Unpublishes all volumes of a pod, and unstages those that no other pod uses.
+    /// - Parameter directory: the pod's directory.
     func unmountAll(ofPod directory: String) async throws {
         let found = try await FileThreads.run { CSIRecord.all(ofPod: directory) }
         for (place, record) in found {
@@ -238,13 +238,13 @@ struct CSIMounter: Sendable {
                     try await driver.client.unstage(volume: record.handle, at: record.staging)
                     try await self.clear(record.staging)
                 }
-                // Until here the node says that it uses the volume, and whatever failed is tried again.
+                // The record is removed last. Until then the node reports the volume in use, and failures are retried.
                 try await FileThreads.run { try Files.removeTree(place) }
             }
         }
     }
 
-    /// Removes what a driver has left where it had mounted something: never anything that is still mounted there.
+    /// Removes the mount point that a driver left behind. Throws if anything is still mounted there.
     private func clear(_ path: String) async throws {
         let system = self.system
         try await FileThreads.run {
@@ -262,10 +262,10 @@ struct CSIMounter: Sendable {
 
 /// The paths of CSI volumes, in the kubelet's standard layout.
 struct CSIPaths: Hashable, Sendable {
-    /// The kubelet's.
+    /// The kubelet's root directory.
     let root: String
 
-    /// The directory of what belongs to no single pod.
+    /// The directory for files that belong to no single pod.
     var shared: String { "\(self.root)/plugins/kubernetes.io/csi" }
 
     func directory(ofPod uid: String) -> String { "\(self.root)/pods/\(uid)" }

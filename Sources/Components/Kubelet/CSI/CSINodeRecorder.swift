@@ -4,8 +4,8 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Wire
 
-/// Tells the API server which CSI drivers are on the node, and who the node is to them: in the node's CSINode, and in
-/// an annotation and labels of the node.
+/// Records the node's CSI drivers, and the node's ID for each driver, in the CSINode and in an annotation and labels of
+/// the Node.
 struct CSINodeRecorder: Sendable {
     let client: KubernetesClient
     let nodeName: String
@@ -15,7 +15,7 @@ struct CSINodeRecorder: Sendable {
     private static let attemptsMax = 10
     private static let pause = Duration.milliseconds(200)
 
-    /// Notes a driver, or with nil strikes it out.
+    /// Records a driver, or removes it if `info` is nil.
     func record(_ driver: String, _ info: CSI.NodeGetInfoResponse?) async throws {
         if let info, info.nodeId.isEmpty { throw OperationError("error updating CSINode: nodeID must not be empty") }
         try await self.repeating {
@@ -38,7 +38,7 @@ struct CSINodeRecorder: Sendable {
         }
     }
 
-    /// Others change the same objects, and a new node may not be there yet.
+    /// Runs `body` with retries, because others change the same objects and a new Node may not exist yet.
     private func repeating(_ body: () async throws -> Void) async throws {
         for attempt in 1... {
             do {
@@ -53,7 +53,7 @@ struct CSINodeRecorder: Sendable {
 
     // MARK: Pure
 
-    /// It goes with the node.
+    /// Returns an empty CSINode that the Node owns, so that it is deleted with the Node.
     static func make(for node: CoreV1.Node) -> StorageV1.CSINode {
         StorageV1.CSINode {
             $0.metadata.name = node.metadata.name

@@ -8,9 +8,9 @@ struct CSIRecord: Hashable, Sendable {
     var driver: String
     var handle: String
     var target: String
-    /// Empty when the driver readies nothing beforehand.
+    /// The staging path; empty if the volume is not staged.
     var staging: String
-    /// The object that had the volume attached to this node; empty when nothing had to be.
+    /// The name of the VolumeAttachment; empty if the volume needs no attaching.
     var attachment: String
 
     /// Blocking.
@@ -43,7 +43,7 @@ struct CSIRecord: Hashable, Sendable {
         self.attachment = attachment
     }
 
-    /// The volumes of a pod, by the directories that they are recorded in. Blocking.
+    /// Returns the records of a pod's volumes, each with its directory. Blocking.
     static func all(ofPod directory: String) -> [(directory: String, record: CSIRecord)] {
         ["volumes", "volumeDevices"].flatMap { kind -> [(directory: String, record: CSIRecord)] in
             let parent = "\(directory)/\(kind)/kubernetes.io~csi"
@@ -53,7 +53,7 @@ struct CSIRecord: Hashable, Sendable {
         }
     }
 
-    /// The one that is mounted at a path of a pod's. Blocking.
+    /// Returns the record of the pod's volume that is mounted at `path`. Blocking.
     static func find(at path: String, ofPod directory: String) -> CSIRecord? {
         Self.all(ofPod: directory).first { $0.record.target == path }?.record
     }
@@ -70,7 +70,8 @@ struct CSIRecord: Hashable, Sendable {
         }
     }
 
-    /// The attached volumes that pods have, as nodes report them: nobody may detach them meanwhile. Blocking.
+    /// Returns the attached volumes that pods use, named as in the Node's `volumesInUse`. They must not be detached.
+    /// Blocking.
     static func inUse(below root: String) -> [String] {
         let attached = Self.all(below: root).filter { !$0.attachment.isEmpty }
         return Set(attached.map { "kubernetes.io/csi/\($0.driver)^\($0.handle)" }).sorted()

@@ -1,12 +1,12 @@
 internal import Linux
 
-/// The name by which a driver knows the kubelet's root directory, if it is a link to it. Drivers' manifests mount
-/// `/var/lib/kubelet` into their containers, and can reach no path that begins otherwise.
+/// The path by which a driver knows the kubelet's root directory, if that path is a link to it. Drivers' manifests
+/// mount `/var/lib/kubelet` into their containers, so drivers cannot reach a path with any other prefix.
 struct CSIRootAlias: Hashable, Sendable {
     private let root: String
     private let alias: String
 
-    /// Nil unless the endpoint that the driver has registered leads through another name of the root. Blocking.
+    /// Returns nil unless the driver's registered endpoint lies under another path to the root directory. Blocking.
     init?(root: String, endpoint: String) {
         guard !endpoint.hasPrefix(root + "/"), let own = Files.identity(of: root) else { return nil }
         let above = sequence(first: endpoint) { $0.count > 1 ? Files.parent($0) : nil }
@@ -14,7 +14,7 @@ struct CSIRootAlias: Hashable, Sendable {
         (self.root, self.alias) = (root, alias)
     }
 
-    /// A path as the driver has to be told it.
+    /// Translates one of the kubelet's paths to the path that the driver sees.
     func path(_ path: String) -> String {
         path.hasPrefix(self.root + "/") ? self.alias + path.dropFirst(self.root.count) : path
     }

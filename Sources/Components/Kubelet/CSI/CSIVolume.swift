@@ -2,8 +2,7 @@ internal import Identity
 internal import KubernetesAPI
 internal import Wire
 
-/// A volume that a CSI driver manages, as a pod wants it: one that has an object of its own, or one that is made for
-/// the pod alone.
+/// A CSI volume as a pod uses it: either a PersistentVolume or an inline ephemeral volume.
 struct CSIVolume: Hashable, Sendable {
     /// A reference to a Secret for the driver.
     struct SecretName: Hashable, Sendable {
@@ -12,7 +11,7 @@ struct CSIVolume: Hashable, Sendable {
     }
 
     var driver: String
-    /// The driver's name for it.
+    /// The driver's ID for the volume.
     var handle: String
     /// The name used for its directories: that of the PersistentVolume, or of the pod's volume.
     var name: String
@@ -27,7 +26,7 @@ struct CSIVolume: Hashable, Sendable {
     var publishSecret: SecretName?
     var expandSecret: SecretName?
 
-    /// Nil for a persistent volume of another kind.
+    /// Returns nil for a PersistentVolume that is not a CSI volume.
     init?(_ volume: CoreV1.PersistentVolume, isReadOnly: Bool) {
         guard let source = volume.spec.persistentVolumeSource.csi else { return nil }
         func secret(_ reference: CoreV1.SecretReference?) -> SecretName? {
@@ -47,7 +46,7 @@ struct CSIVolume: Hashable, Sendable {
         self.expandSecret = secret(source.nodeExpandSecretRef)
     }
 
-    /// A volume that is made for the pod.
+    /// Creates the description of an inline ephemeral volume.
     init(_ source: CoreV1.CSIVolumeSource, named name: String, of pod: CoreV1.Pod) {
         self.driver = source.driver
         self.handle = "csi-" + HashName.sha256(pod.metadata.uid + name)
@@ -61,7 +60,7 @@ struct CSIVolume: Hashable, Sendable {
         }
     }
 
-    /// The name of the object that says whether it is attached to a node.
+    /// Returns the name of the volume's VolumeAttachment for a node.
     func attachment(node: String) -> String {
         HashName.volumeAttachment(handle: self.handle, driver: self.driver, node: node)
     }
@@ -83,7 +82,7 @@ struct CSIVolume: Hashable, Sendable {
         }
     }
 
-    /// - Parameter distinguishes: the driver tells one writer on a node from several.
+    /// - Parameter distinguishes: true if the driver distinguishes a single writer on a node from several.
     private func accessMode(distinguishes: Bool) -> CSI.VolumeCapability.AccessMode.Mode {
         switch self.accessModes.first {
         case "ReadWriteMany": .multiNodeMultiWriter

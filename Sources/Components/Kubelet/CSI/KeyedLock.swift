@@ -1,8 +1,8 @@
 internal import Synchronization
 
-/// Lets one task at a time work on each thing of a name; others wait, in order. State: `Mutex`.
+/// A lock for each name. Tasks that wait for the same name get the lock in order of arrival. State: `Mutex`.
 final class KeyedLock: Sendable {
-    /// By name, who waits while somebody works.
+    /// The waiting tasks, by name. A name has an entry while its lock is held.
     private let waiters = Mutex<[String: [CheckedContinuation<Void, Never>]]>([:])
 
     func with<T: Sendable>(_ name: String, _ body: () async throws -> T) async rethrows -> T {

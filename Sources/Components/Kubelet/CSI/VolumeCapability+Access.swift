@@ -1,9 +1,9 @@
 internal import Wire
 
-/// Of the two ways to use a volume a capability has one, even if nothing more is said of it.
+/// The access type of a capability: block or mount. One of the two is always present, even if it is an empty message.
 extension CSI.VolumeCapability {
-    /// It is a device.
+    /// True if the volume is used as a block device.
     var isBlock: Bool { self.underlying.has(1) }
-    /// It has a file system.
+    /// True if the volume is used as a mounted file system.
     var isMount: Bool { self.underlying.has(2) }
 }

@@ -3,8 +3,7 @@ internal import Identity
 internal import Logging
 internal import Synchronization
 
-/// Keeps one certificate of the kubelet's alive: asks for the first where there is none, and for the next before it
-/// lapses.
+/// Manages one of the kubelet's certificates: requests it if there is none, and rotates it before it expires.
 ///
 /// State: `Mutex`.
 final class CertificateManager: Sendable {
@@ -17,20 +16,20 @@ final class CertificateManager: Sendable {
 
     private let plan: Plan
     private let requester: CertificateRequester
-    /// Asks in place of the other where nobody knows the kubelet by its certificate any more.
+    /// Used instead of `requester` when the current certificate is no longer valid for authentication.
     private let fallback: CertificateRequester?
     private let clock: any WallClock
     private let logger: Logger
-    /// Told of every new certificate.
+    /// Called with every new certificate.
     private let didChange: @Sendable (KeyPair) throws -> Void
     private let pair: Mutex<KeyPair?>
 
     /// The backoff after a failure.
     private static let pause = (first: Duration.seconds(2), max: Duration.seconds(128))
-    /// The clock may jump, and machines sleep.
+    /// The longest sleep between checks, because the clock may jump and the machine may be suspended.
     private static let lookInterval = Duration.seconds(60)
 
-    /// - Parameter initial: what counts until there is one in the store.
+    /// - Parameter initial: the certificate to use until the store has one.
     init(
         _ plan: Plan,
         requester: CertificateRequester,
@@ -113,8 +112,8 @@ final class CertificateManager: Sendable {
 
 /// The rules for when to rotate a certificate. Pure.
 enum CertificateRotation {
-    /// Seven to nine tenths into its life, where `random`, from 0 to 1, says, so that the nodes of a cluster that was
-    /// made in one go do not all come at once.
+    /// Returns a time about 70% to 90% into the certificate's lifetime, chosen by `random` (0 to 1), so that nodes that
+    /// were created together do not all rotate at once.
     static func deadline(of certificate: PeerCertificate, random: Double) -> Instant {
         let life = certificate.notAfter - certificate.notBefore
         return certificate.notBefore + life * (0.7 * (1 + 0.3 * random))

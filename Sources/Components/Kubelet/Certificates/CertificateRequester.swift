@@ -26,8 +26,8 @@ struct CertificateRequester: Sendable {
 
     private static let approvalTimeout = Duration.seconds(900)
 
-    /// The certificate that a key gets, PEM.
-    /// - Parameter name: of the request; nil lets the server choose one. One that is there already is gone on with.
+    /// Requests a certificate for a key, and returns it as PEM.
+    /// - Parameter name: the CSR's name; nil lets the server choose one. An existing CSR of that name is reused.
     func certificate(
         _ profile: CertificateProfile,
         privateKeyPEM: String,
@@ -77,7 +77,7 @@ struct CertificateRequester: Sendable {
         do {
             return try await self.client.create(wanted)
         } catch let error as StatusError where error.isAlreadyExists {
-            // An earlier life of this kubelet asked for the same key.
+            // An earlier run of this kubelet created the CSR for the same key.
             return try await self.client.get(name: name ?? "")
         }
     }

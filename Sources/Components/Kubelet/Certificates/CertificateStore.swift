@@ -11,18 +11,18 @@ struct CertificateStore: Sendable {
     /// `kubelet-client` or `kubelet-server`.
     let name: String
 
-    /// The file that always holds the newest.
+    /// The path of the link to the newest certificate.
     var currentPath: String { "\(self.directory)/\(self.name)-current.pem" }
 
     /// The newest certificate; nil when there is none that can be read.
     func current() -> KeyPair? {
         guard let text = try? KeyFile.read(self.currentPath) else { return nil }
-        // Each of the two readers passes over what is meant for the other.
+        // The certificate parser and the key parser each skip the other's PEM blocks.
         let pair = KeyPair(certificatePEM: text, privateKeyPEM: text)
         return (try? PeerCertificate(pem: text)) == nil ? nil : pair
     }
 
-    /// Keeps a new one beside the older ones.
+    /// Stores a new certificate beside the older ones, and makes it the current one.
     func put(_ pair: KeyPair, now: Instant) throws {
         let time = TimeText.encode(seconds: now.secondsSinceEpoch).prefix(19).map { "T:".contains($0) ? "-" : $0 }
         let path = "\(self.directory)/\(self.name)-\(String(time)).pem"

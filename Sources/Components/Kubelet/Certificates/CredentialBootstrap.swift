@@ -4,7 +4,7 @@ internal import KubernetesClient
 internal import Linux
 internal import Logging
 
-/// Turns the right to ask for a certificate, a bootstrap token as a rule, into a certificate and a kubeconfig.
+/// TLS bootstrapping: uses bootstrap credentials, usually a token, to obtain a client certificate and a kubeconfig.
 struct CredentialBootstrap: Sendable {
     private let profile: CertificateProfile
     private let store: CertificateStore
@@ -26,10 +26,10 @@ struct CredentialBootstrap: Sendable {
         self.logger = logger
     }
 
-    /// Asks until there is a certificate, then writes the kubeconfig that shows it.
+    /// Requests a certificate until one is issued, then writes a kubeconfig that uses it.
     /// - Throws: `CertificateRequester.Refusal`, with the approver's explanation.
     func run(writing path: String) async throws {
-        // The key of a request that nobody has answered is kept: after a restart the same request is gone on with.
+        // The key of a pending CSR is kept, so that the same CSR is reused after a restart.
         let keyPath = "\(self.store.directory)/\(self.store.name).key.tmp"
         let key: String
         if let kept = try KeyFile.read(keyPath) {
@@ -75,7 +75,7 @@ struct CredentialBootstrap: Sendable {
         }
     }
 
-    /// The same cluster, with the certificate in place of the token.
+    /// Returns a kubeconfig for the bootstrap kubeconfig's cluster, with the certificate in place of the token.
     private func ownKubeconfig() throws -> Kubeconfig {
         guard let context = self.kubeconfig.contexts[self.kubeconfig.currentContext],
             let cluster = self.kubeconfig.clusters[context.cluster]

@@ -13,14 +13,14 @@ package struct KubeletCredentials: Sendable {
     package struct Options: Sendable {
         /// The kubelet's own kubeconfig.
         package var kubeconfigPath: String
-        /// By which it gets one when that does not exist, or has lapsed.
+        /// The bootstrap kubeconfig, used when the kubelet's own is missing or its certificate has expired.
         package var bootstrapKubeconfigPath: String?
         /// The certificate directory.
         package var certificateDirectory: String
         /// True if the client certificate is rotated.
         package var rotates = false
 
-        /// Places of files.
+        /// Creates options with the given paths.
         package init(kubeconfigPath: String, certificateDirectory: String) {
             self.kubeconfigPath = kubeconfigPath
             self.certificateDirectory = certificateDirectory
@@ -29,12 +29,13 @@ package struct KubeletCredentials: Sendable {
 
     private static let userAgent = "martlet-kubelet"
 
-    /// The client that goes by these credentials.
+    /// The client that uses these credentials.
     package let client: KubernetesClient
-    /// Keeps the client certificate alive; nil when nobody does.
+    /// The manager that rotates the client certificate; nil if rotation is off.
     let manager: CertificateManager?
 
-    /// Reads them, or gets them first: until the request is issued or refused, or the task is cancelled.
+    /// Loads the credentials, bootstrapping them first if necessary. Bootstrapping waits until the certificate is
+    /// issued or refused, or the task is cancelled.
     package init(
         _ options: Options,
         nodeName: String,
@@ -79,12 +80,12 @@ package struct KubeletCredentials: Sendable {
         ) { try certificate.renew($0) }
     }
 
-    /// A node, as the Node authorizer knows it.
+    /// Returns the certificate identity that the Node authorizer expects of a node.
     static func profile(nodeName: String) -> CertificateProfile {
         CertificateProfile(commonName: "system:node:\(nodeName)", organizations: ["system:nodes"], usages: [.client])
     }
 
-    /// Asks by a bootstrap token.
+    /// Returns a requester that authenticates with the bootstrap kubeconfig at `path`.
     static func bootstrapRequester(
         _ path: String,
         clock: any WallClock,

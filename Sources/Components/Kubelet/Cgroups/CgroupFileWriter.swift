@@ -2,7 +2,7 @@ internal import Core
 internal import Glibc
 internal import Linux
 
-/// Writes control groups where they are mounted, in version 1, 2, or both.
+/// Writes cgroups directly in the mounted cgroup file systems: v1, v2 or both.
 struct CgroupFileWriter: CgroupWriter {
     /// The attempt limit and retry interval for removing a cgroup whose processes are still exiting.
     private static let removalsMax = 50
@@ -67,8 +67,8 @@ struct CgroupFileWriter: CgroupWriter {
         if !self.layout.isUnified { try self.fillProcessors(group) }
     }
 
-    /// Version 2: a group has the controllers that the one above it passes on. One that cannot be passed on keeps none
-    /// of the others back, and is missed when it is set.
+    /// Enables a v2 cgroup's controllers for its children. A controller that cannot be enabled does not block the
+    /// others; the failure shows when one of its files is written.
     private func passOn(_ group: CgroupName) {
         guard let directory = self.layout.directory(group.path(self.driver), controller: "") else { return }
         let passed = Self.words("\(directory)/cgroup.subtree_control")
@@ -77,7 +77,7 @@ struct CgroupFileWriter: CgroupWriter {
         }
     }
 
-    /// Version 1: a new group has neither CPUs nor memory to run on, and takes no process, until it is told.
+    /// Copies the parent's CPUs and memory nodes into a new v1 cpuset cgroup, which accepts no process without them.
     private func fillProcessors(_ group: CgroupName) throws(SyscallError) {
         guard let directory = self.layout.directory(group.path(self.driver), controller: "cpuset") else { return }
         for name in ["cpuset.cpus", "cpuset.mems"] where Files.line("\(directory)/\(name)")?.isEmpty ?? true {
@@ -90,7 +90,7 @@ struct CgroupFileWriter: CgroupWriter {
         Set((Files.line(path) ?? "").split(separator: " ").map(String.init))
     }
 
-    /// The files are the kernel's: none is ever made.
+    /// Writes to one of the kernel's cgroup files. It never creates the file.
     private static func write(_ value: String, to path: String) throws(SyscallError) {
         do throws(SyscallError) {
             try Descriptor(path: path, .writeOnly).writeAll(Array(value.utf8))
@@ -109,7 +109,7 @@ struct CgroupFileWriter: CgroupWriter {
         for directory in directories { try self.system.removeCgroup(directory) }
     }
 
-    /// The processes in a group and those below it. Those that this process cannot see are called 0.
+    /// Returns the PIDs in a cgroup and its descendants, without those that this process cannot see (listed as 0).
     private static func processes(in directory: String) -> [Int32] {
         let own = (Files.line("\(directory)/cgroup.procs") ?? "").split(separator: "\n").compactMap { Int32($0) }
         let below = ((try? Files.subdirectories(of: directory)) ?? []).map { "\(directory)/\($0)" }

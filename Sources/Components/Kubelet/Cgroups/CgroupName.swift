@@ -8,7 +8,7 @@ struct CgroupName: Hashable, Sendable, CustomStringConvertible {
 
     init(_ words: [String]) { self.words = words }
 
-    /// A group by its path, as flags name it: `/`, `/system`, or `/system.slice/kubelet.slice`.
+    /// Parses a cgroup path as flags give it: `/`, `/system`, or `/system.slice/kubelet.slice`.
     init(path: String) {
         self.words = path.split(separator: "/").map { word in
             guard word.hasSuffix(".slice") else { return String(word) }
@@ -27,8 +27,8 @@ struct CgroupName: Hashable, Sendable, CustomStringConvertible {
         Self.pods(configuration).quality(QualityOfService.of(pod.spec)).pod(uid: pod.metadata.uid)
     }
 
-    /// The group for pods of a class, if this is the one of all pods: those that are guaranteed stand beside the groups
-    /// of the others.
+    /// Returns the cgroup for a QoS class, given that this is the cgroup of all pods. Guaranteed pods have no cgroup
+    /// for their class: they lie directly in this one.
     func quality(_ quality: QualityOfService) -> CgroupName {
         switch quality {
         case .guaranteed: self
@@ -37,12 +37,12 @@ struct CgroupName: Hashable, Sendable, CustomStringConvertible {
         }
     }
 
-    /// The group of a pod, if this is the one for its class.
+    /// Returns a pod's cgroup, given that this is the cgroup of its QoS class.
     func pod(uid: String) -> CgroupName { self.below(Self.podPrefix + uid) }
 
-    /// As Kubernetes prints it: `[kubepods burstable podu1]`,
+    /// The name as Kubernetes prints it: `[kubepods burstable podu1]`.
     var description: String { "[\(self.words.joined(separator: " "))]" }
-    /// or with each word in quotes.
+    /// The name like `description`, but with each component in quotes.
     var quoted: String { "[\(self.words.map { "\"\($0)\"" }.joined(separator: " "))]" }
 
     func below(_ word: String) -> CgroupName { CgroupName(self.words + [word]) }
@@ -50,8 +50,8 @@ struct CgroupName: Hashable, Sendable, CustomStringConvertible {
     /// The group that this one is in; nil for the top.
     var parent: CgroupName? { self.words.isEmpty ? nil : CgroupName(self.words.dropLast()) }
 
-    /// Its path in a hierarchy, by which the runtime knows it, too. In the names of slices a dash stands for a step, so
-    /// that those in words become underscores: `/kubepods.slice/kubepods-podu_1.slice`.
+    /// Returns the cgroup's path in a hierarchy, which is also the name that the runtime uses. In slice names a dash
+    /// separates levels, so dashes in a component become underscores: `/kubepods.slice/kubepods-podu_1.slice`.
     func path(_ driver: CgroupDriver) -> String {
         guard driver == .systemd else { return "/" + self.words.joined(separator: "/") }
         var path = ""
@@ -63,7 +63,7 @@ struct CgroupName: Hashable, Sendable, CustomStringConvertible {
         return path.isEmpty ? "/" : path
     }
 
-    /// The uid of the pod whose group a directory is; nil when it is none's.
+    /// Returns the pod UID in a cgroup directory's name; nil if the directory is not a pod's cgroup.
     static func podUID(ofDirectory name: String, _ driver: CgroupDriver) -> String? {
         var word = name[...]
         if driver == .systemd {

@@ -2,7 +2,8 @@ internal import KubernetesAPI
 
 /// Cgroup settings derived from the node's capacity and reserved resources. Pure.
 extension CgroupSettings {
-    /// The settings of the group of all pods: what is reserved stays out of their reach, where that is enforced.
+    /// Returns the settings of the cgroup of all pods. Reserved resources are subtracted if node allocatable is
+    /// enforced on pods.
     static func pods(on machine: MachineFacts, _ configuration: Kubelet.Configuration) -> CgroupSettings {
         let isEnforced = configuration.nodeEnforcement.contains(.pods)
         let reserved = isEnforced ? configuration.reserved : [:]
@@ -10,7 +11,7 @@ extension CgroupSettings {
         settings.cpuShares = ContainerResources.shares(
             milliCPU: machine.cpuCores * 1000 - min(machine.cpuCores * 1000, reserved["cpu"]?.milliValue ?? 0)
         )
-        // Huge pages are nobody else's memory.
+        // Memory that is set aside for huge pages is not available as ordinary memory.
         let hugePagesBytes = isEnforced ? machine.hugePagesBytes.values.reduce(0, +) : 0
         let memory = machine.memoryBytes - min(machine.memoryBytes, hugePagesBytes)
         settings.memoryBytes = memory - min(memory, reserved["memory"]?.value ?? 0)
@@ -24,8 +25,7 @@ extension CgroupSettings {
         return settings
     }
 
-    /// The settings of a group outside of pods that is held to what is reserved for it; `compressible` leaves out what
-    /// a process cannot do without.
+    /// Returns the settings that limit a reserved cgroup to its reservation. With `compressible`, only CPU is set.
     static func reserved(_ amounts: [String: Quantity], compressible: Bool) -> CgroupSettings {
         var settings = CgroupSettings()
         settings.cpuShares = amounts["cpu"].map { ContainerResources.shares(milliCPU: $0.milliValue) }

@@ -2,11 +2,11 @@ internal import KubernetesAPI
 
 /// Cgroup settings derived from pods' resource requirements. Pure.
 extension CgroupSettings {
-    /// More than any machine has.
+    /// A value that stands for no limit, because it is more than any machine has.
     private static let hugePagesUnlimited: Int64 = 1 << 62
 
-    /// The settings of a pod's group: limits count where every container has one, as without one it may use what there
-    /// is.
+    /// Returns the settings of a pod's cgroup. A resource is limited only if every container has a limit for it,
+    /// because a container without one may use all that is available.
     static func pod(_ pod: CoreV1.Pod, _ configuration: Kubelet.Configuration, pageSizes: [String]) -> CgroupSettings {
         let requests = PodResources.requests(of: pod.spec)
         let limits = PodResources.limits(of: pod.spec)
@@ -23,7 +23,7 @@ extension CgroupSettings {
         }
         if isLimited("memory") { settings.memoryBytes = limits["memory"]?.value }
         if configuration.podProcessesMax > 0 { settings.processes = configuration.podProcessesMax }
-        // Huge pages are only for those who ask.
+        // A pod gets no huge pages unless it requests them.
         for size in pageSizes { settings.hugePagesBytes[size] = 0 }
         for (resource, quantity) in requests {
             guard let size = ContainerResources.hugePageSize(resource), pageSizes.contains(size) else { continue }
@@ -32,7 +32,7 @@ extension CgroupSettings {
         return settings
     }
 
-    /// The settings of the group for burstable or best-effort pods: together they weigh as much as they ask for.
+    /// Returns the settings of the Burstable or BestEffort cgroup, whose CPU shares follow its pods' total request.
     static func quality(milliCPU: Int64, pageSizes: [String]) -> CgroupSettings {
         CgroupSettings(
             cpuShares: ContainerResources.shares(milliCPU: milliCPU),

@@ -1,26 +1,26 @@
 /// The resource limits of a cgroup. Nil values are left unchanged.
 struct CgroupSettings: Hashable, Sendable {
-    /// The weight beside other groups when CPUs are short: 1024 for one CPU.
+    /// The relative CPU weight under contention: 1024 for one CPU.
     var cpuShares: Int64?
     /// The CFS quota: the cgroup's CPU time per period.
     var cpuQuotaMicroseconds: Int64?
     var cpuPeriodMicroseconds: Int64?
     var memoryBytes: Int64?
-    /// Processes and threads.
+    /// The limit on the number of processes and threads.
     var processes: Int64?
     /// Memory in huge pages, by their size as the kernel names it: `2MB`.
     var hugePagesBytes: [String: Int64] = [:]
 
-    /// A file of a group, and what is to be in it.
+    /// A cgroup file and the value to write to it.
     struct File: Hashable, Sendable {
         var controller: String
         var name: String
         var value: String
-        /// Some kernels do without it.
+        /// True if some kernels do not have the file.
         var isOptional = false
     }
 
-    /// The files of a group in the order in which the kernel takes them.
+    /// Returns the files to write, in an order that the kernel accepts.
     func files(isUnified: Bool) -> [File] {
         var files: [File] = []
         func add(_ controller: String, name: String, value: String, isOptional: Bool = false) {
@@ -43,13 +43,13 @@ struct CgroupSettings: Hashable, Sendable {
         let limit = isUnified ? "max" : "limit_in_bytes"
         for (size, bytes) in self.hugePagesBytes.sorted(by: { $0.key < $1.key }) {
             add("hugetlb", name: "hugetlb.\(size).\(limit)", value: "\(bytes)")
-            // Pages that are promised but not yet used.
+            // The `rsvd` limit covers pages that are reserved but not yet used.
             add("hugetlb", name: "hugetlb.\(size).rsvd.\(limit)", value: "\(bytes)", isOptional: true)
         }
         return files
     }
 
-    /// Shares go from 2 to 262,144, the weights that took their place from 1 to 10,000.
+    /// Converts cgroup v1 CPU shares (2 to 262,144) to a cgroup v2 weight (1 to 10,000).
     static func weight(shares: Int64) -> Int64 {
         (min(max(2, shares), 262_144) - 2) * 9999 / 262_142 + 1
     }

@@ -2,21 +2,21 @@ internal import Core
 internal import KubernetesAPI
 internal import KubernetesClient
 
-/// Holds pods, the system and the node's own programs to their parts of the node, as far as that is configured.
+/// Enforces node allocatable on pods, and the reservations of the system and the Kubernetes daemons, as configured.
 struct NodeEnforcer: Sendable {
     private static let retryInterval = Duration.seconds(60)
 
     let configuration: Kubelet.Configuration
     let cgroups: PodCgroups
     let clock: any WallClock
-    /// Tells of the node: type, reason, message.
+    /// Records an event about the Node, given its type, reason and message.
     let report: @Sendable (EventType, String, String) -> Void
 
-    /// Returns when everybody is held.
-    /// - Throws: when the system or the node's own programs cannot be.
+    /// Returns when all limits are applied.
+    /// - Throws: if the system-reserved or kube-reserved limits cannot be applied.
     func run() async throws {
         try await self.holdOthers()
-        // Pods may use more than they should have, until some of them are evicted.
+        // This is retried, because pods may use more than the limit until some of them are evicted.
         while !Task.isCancelled {
             do {
                 try await self.cgroups.holdPods()

@@ -4,8 +4,8 @@ internal import Linux
 internal import Logging
 internal import Synchronization
 
-/// Keeps the control groups of pods, in which what they ask for counts against other pods: one for all, in it one each
-/// for burstable and best-effort pods, and a group a pod. State: `Mutex`.
+/// Maintains the cgroups that weigh pods' requests against each other: one for all pods, within it one each for
+/// Burstable and BestEffort pods, and one per pod. State: `Mutex`.
 final class PodCgroups: Sendable {
     private let configuration: Kubelet.Configuration
     private let machine: MachineFacts
@@ -13,7 +13,7 @@ final class PodCgroups: Sendable {
     private let logger: Logger
     /// The milli-CPUs that burstable pods ask for, by their uids.
     private let demands = Mutex<[String: Int64]>([:])
-    /// Writes about the groups of classes go one after the other, so that the last says what is true.
+    /// Serializes writes to the QoS cgroups, so that the last write has the current value.
     private let writes = KeyedLock()
 
     init(
@@ -44,8 +44,8 @@ final class PodCgroups: Sendable {
             missing.append(group)
             next = group.parent
         }
-        // Whatever is above the pods weighs as much as they do: with the kernel's weight, that of one process, it would
-        // hold them all down.
+        // New ancestors get the same weight as the pods' cgroup. The kernel's default weight is that of one process,
+        // and would throttle all pods.
         for group in missing.reversed() { try await self.writer.set(settings, of: group) }
         try await self.writer.set(
             .quality(milliCPU: 0, pageSizes: self.pageSizes),
@@ -54,7 +54,8 @@ final class PodCgroups: Sendable {
         try await self.weigh()
     }
 
-    /// Holds all pods together to what is theirs, as it is configured now. Fails while they use more memory than that.
+    /// Limits the cgroup of all pods to the configured node allocatable. Fails while the pods use more memory than
+    /// that.
     func holdPods() async throws {
         do {
             try await self.writer.set(.pods(on: self.machine, self.configuration), of: self.pods)
@@ -63,7 +64,7 @@ final class PodCgroups: Sendable {
         }
     }
 
-    /// Holds a group outside of pods to what is reserved for it.
+    /// Applies reserved-resource limits to an existing cgroup outside that of the pods.
     func hold(_ path: String, to settings: CgroupSettings) async throws {
         let group = CgroupName(path: path)
         guard await self.writer.exists(group) else { throw OperationError("\(group.quoted) cgroup does not exist") }
@@ -72,7 +73,7 @@ final class PodCgroups: Sendable {
 
     // MARK: Pods
 
-    /// Counts a pod in from now on.
+    /// Adds a Burstable pod's CPU request to the weight of the Burstable cgroup.
     func admit(_ pod: CoreV1.Pod) async {
         guard QualityOfService.of(pod.spec) == .burstable else { return }
         let request = PodResources.requests(of: pod.spec)["cpu"]?.milliValue ?? 0
@@ -81,7 +82,7 @@ final class PodCgroups: Sendable {
         if old != milliCPU { await self.reweigh() }
     }
 
-    /// Counts a pod out; one that was not in is no error.
+    /// Removes a pod's CPU request from the weight of the Burstable cgroup. An unknown pod is not an error.
     func release(uid: String) async {
         if self.demands.withLock({ $0.removeValue(forKey: uid) }) != nil { await self.reweigh() }
     }
@@ -97,8 +98,8 @@ final class PodCgroups: Sendable {
         }
     }
 
-    /// Holds the group of a pod to what the pod has by now, after `update` has done so with its containers. Meanwhile
-    /// the group is held to nothing: none of them may ever have more than their pod.
+    /// Applies a pod's new resources to its cgroup, after `update` has resized its containers. The pod's limits are
+    /// lifted during `update`, because a container's limit may never exceed its pod's.
     func resize(_ pod: CoreV1.Pod, _ update: () async throws -> Void) async throws {
         let group = CgroupName.pod(pod, self.configuration)
         let settings = CgroupSettings.pod(pod, self.configuration, pageSizes: self.pageSizes)
@@ -111,10 +112,10 @@ final class PodCgroups: Sendable {
         await self.admit(pod)
     }
 
-    /// Removes the group of a pod that has ended. One that cannot be removed holds nothing back.
+    /// Removes the cgroup of a pod that has ended. A failure is only logged.
     func remove(_ pod: CoreV1.Pod) async { await self.remove(CgroupName.pod(pod, self.configuration)) }
 
-    /// Removes the groups of pods that nobody knows any more.
+    /// Removes the cgroups of pods that the kubelet no longer knows.
     func removeAll(but isKnown: (String) -> Bool) async {
         let classes = QualityOfService.allCases.map(self.pods.quality)
         for group in classes {
@@ -139,7 +140,7 @@ final class PodCgroups: Sendable {
 
     // MARK: Burstable pods
 
-    /// Gives burstable pods together the weight of what they ask for.
+    /// Sets the CPU shares of the Burstable cgroup from its pods' total CPU request.
     private func weigh() async throws {
         try await self.writes.with("burstable") {
             let milliCPU = self.demands.withLock { $0.values.reduce(0, +) }

@@ -1,8 +1,8 @@
 internal import Core
 internal import Linux
 
-/// Makes control groups as slices of systemd, which would take away what it does not know. What it does not manage is
-/// written beside it.
+/// Creates cgroups as systemd slices, because systemd would remove cgroups that it does not know. Settings that systemd
+/// does not manage are written to the cgroup files directly.
 struct SystemdCgroupWriter: CgroupWriter {
     private static let manager = ["org.freedesktop.systemd1", "/org/freedesktop/systemd1"]
     private static let interface = "org.freedesktop.systemd1.Manager"
@@ -18,7 +18,7 @@ struct SystemdCgroupWriter: CgroupWriter {
         let properties = Self.properties(of: settings, isUnified: self.files.layout.isUnified)
         let arguments = ["\(properties.count)"] + properties.flatMap { [$0.name, $0.type, $0.value] }
         if await self.exists(group) {
-            // A group that systemd does not know is one to write files for, only.
+            // The call fails for a cgroup that systemd does not know. Only its files are written then.
             try? await self.call("SetUnitProperties", signature: "sba(sv)", arguments: [unit, "true"] + arguments)
         } else {
             let fixed = ["Description", "s", "Kubernetes pods \(group)", "DefaultDependencies", "b", "false"]
@@ -39,7 +39,7 @@ struct SystemdCgroupWriter: CgroupWriter {
     }
 
     private func call(_ method: String, signature: String, arguments: [String]) async throws {
-        // Nothing in the arguments is an option, not even a negative number.
+        // The `--` keeps arguments, such as negative numbers, from being read as options.
         _ = try await self.bus.output(["call", "--"] + Self.manager + [Self.interface, method, signature] + arguments)
     }
 
@@ -74,8 +74,8 @@ struct SystemdCgroupWriter: CgroupWriter {
         return properties
     }
 
-    /// Microseconds of CPU time in a second. Systemd counts in whole hundredths of a CPU: rounded up, so that what is
-    /// in the group can have its part.
+    /// Converts a quota to microseconds of CPU time per second. Systemd counts in whole hundredths of a CPU, so the
+    /// value is rounded up to give the cgroup its full quota.
     private static func perSecond(quota: Int64, period: Int64) -> UInt64 {
         let (product, isTooMuch) = quota.multipliedReportingOverflow(by: 1_000_000)
         guard !isTooMuch else { return .max }

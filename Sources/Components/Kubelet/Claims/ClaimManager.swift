@@ -14,9 +14,9 @@ final class ClaimManager: Sendable {
     let drivers: DRADrivers
     private let directory: String
     private let lookup: Lookup
-    /// By the UIDs of the claims.
+    /// The records, by claim UID.
     private let records: Mutex<[String: ClaimRecord]>
-    /// The claims that are being worked on, each with those who wait for their turn.
+    /// The claims that are being worked on, each with the tasks that wait for it.
     private let turns = Mutex<[String: [CheckedContinuation<Void, Never>]]>([:])
 
     /// Reads the records of an earlier run. Blocking.
@@ -104,7 +104,7 @@ final class ClaimManager: Sendable {
     private func prepare(_ wanted: ClaimRecord, for pod: String) async throws -> [DRAPluginAPI.Device] {
         let uid = wanted.reference.uid
         let records = self.records.withLock { $0 }
-        // The scheduler gives devices away once their pod's status is final, which is before they are unprepared.
+        // The scheduler reallocates devices once their pod's status is final, which is before they are unprepared.
         for other in records.values {
             let isInTheWay =
                 other.reference.uid == uid

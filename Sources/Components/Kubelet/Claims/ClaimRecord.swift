@@ -2,12 +2,12 @@ internal import KubernetesAPI
 internal import Linux
 internal import Wire
 
-/// A ResourceClaim that drivers may have prepared on this node, and the pods that need it so. It is on disk before any
-/// driver hears of the claim, so that the drivers are told of its end whatever happens in between.
+/// A ResourceClaim that drivers may have prepared on this node, and the pods that use it. The record is written to disk
+/// before any driver is called, so that the claim is unprepared later whatever happens in between.
 struct ClaimRecord: Sendable {
-    /// Only its name, its UID and the allocated devices; `reservedFor` has the UIDs of the pods.
+    /// The claim, reduced to its name, UID and allocated devices. `reservedFor` holds the UIDs of the pods.
     private var claim: ResourceV1beta1.ResourceClaim
-    /// The drivers' answers; nil until all have answered this process.
+    /// The prepared devices; nil until all drivers have answered since the kubelet started.
     var prepared: [DRAPluginAPI.Device]?
 
     init(_ claim: ResourceV1beta1.ResourceClaim) {
@@ -25,7 +25,7 @@ struct ClaimRecord: Sendable {
     static func all(in directory: String) throws -> [String: ClaimRecord] {
         try Files.makeDirectories(directory, mode: 0o700)
         var records: [String: ClaimRecord] = [:]
-        // A name with a dot is that of a write which never ended.
+        // A name with a dot is the temporary file of an unfinished write.
         for uid in try Files.names(in: directory) where !uid.contains(".") {
             guard let claim = try? ResourceV1beta1.ResourceClaim(protobuf: Files.read("\(directory)/\(uid)")),
                 claim.metadata.uid == uid

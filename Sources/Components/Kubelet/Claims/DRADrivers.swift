@@ -39,8 +39,9 @@ final class DRADrivers: Sendable {
         }
     }
 
-    /// Keeps pods from being scheduled to devices that nobody can prepare, until cancelled.
-    /// - Parameter deleteSlices: deletes the node's ResourceSlices of a driver, or with "" of all.
+    /// Deletes the ResourceSlices of departed drivers until cancelled, so that pods are not scheduled to devices that
+    /// no driver can prepare.
+    /// - Parameter deleteSlices: deletes the node's ResourceSlices of a driver, or of all drivers for "".
     func run(deleteSlices: (_ driver: String) async throws -> Void) async {
         while !Task.isCancelled {
             guard let driver = self.departed.withLock({ $0.popFirst() }) else {
@@ -76,7 +77,7 @@ final class DRADrivers: Sendable {
         try Self.check(answer?.error, of: "NodeUnprepareResources", for: claim)
     }
 
-    /// - Parameter error: nil where the driver has said nothing of the claim.
+    /// - Parameter error: the driver's error for the claim; nil if the response omits the claim.
     private static func check(_ error: String?, of method: String, for claim: DRAPluginAPI.Claim) throws {
         guard let error else { throw OperationError("\(method) skipped claim \(claim.namespace)/\(claim.name)") }
         guard error.isEmpty else {

@@ -4,12 +4,12 @@ internal import KubernetesClient
 internal import Synchronization
 internal import Wire
 
-/// The API server itself.
+/// The `PodCluster` that calls a real API server.
 final class APICluster: PodCluster {
     private let client: KubernetesClient
     private let recorder: EventRecorder
     private let serviceInformer: Informer<CoreV1.Service>
-    /// This node alone.
+    /// The informer that watches only this kubelet's Node.
     let nodeInformer: Informer<CoreV1.Node>
     /// The uids of the mirrors of static pods, by the uids of the static pods.
     private let mirrors = Mutex<[String: String]>([:])
@@ -123,15 +123,15 @@ final class APICluster: PodCluster {
             throw OperationError("unexpected response to a TokenRequest: \(message.schema.name)")
         }
         let answer = AuthenticationV1.TokenRequest(underlying: message)
-        // How long it lives, for when it ends is told by another machine's clock.
+        // The lifetime is used instead of the expiry time, which comes from another machine's clock.
         let lifetime = Duration.wished(seconds: answer.spec.expirationSeconds ?? Self.lifetimeDefault)
-        // Renewed at four fifths of its life, and once a day.
+        // A token is renewed after 80% of its lifetime, and at least once a day.
         return (answer.status.token, min(lifetime * 4 / 5, Self.refreshMax), answer.status.expirationTimestamp)
     }
 
     // MARK: Pods
 
-    /// Says which object shows a static pod.
+    /// Records the UID of a static pod's mirror pod.
     func setMirror(_ uid: String, of pod: String) {
         self.mirrors.withLock { $0[pod] = uid }
     }
@@ -145,7 +145,7 @@ final class APICluster: PodCluster {
             let current: CoreV1.Pod? = try await Self.ifFound {
                 try await self.client.get(namespace: pod.metadata.namespace, name: pod.metadata.name)
             }
-            // Another one may stand in its place.
+            // Another pod of the same name may have replaced it.
             guard let current, current.metadata.uid == pod.metadata.uid else { return .vanished }
             return .overtaken(current)
         }
@@ -161,7 +161,7 @@ final class APICluster: PodCluster {
                 DeleteOptions(uid: uid, gracePeriodSeconds: 0)
             )
         } catch let error as StatusError where error.isNotFound || error.isConflict {
-            // It is gone already, or another of its name stands there.
+            // The pod is already gone, or another pod of the same name has replaced it.
             return
         }
     }
@@ -185,7 +185,7 @@ final class APICluster: PodCluster {
         )
     }
 
-    /// The uid of the object that shows a pod; nil for a static pod without a mirror.
+    /// Returns the UID of the pod's API object, which for a static pod is its mirror pod; nil if it has no mirror.
     private func objectUID(of pod: CoreV1.Pod) -> String? {
         guard StaticPod.isStatic(pod) else { return pod.metadata.uid }
         return self.mirrors.withLock { $0[pod.metadata.uid] }

@@ -1,6 +1,6 @@
 internal import KubernetesAPI
 
-/// No API server: a kubelet that runs static pods only.
+/// The `PodCluster` of a kubelet that has no API server and runs only static pods.
 struct NoCluster: PodCluster {
     func configMap(_ name: String, namespace: String) async throws -> CoreV1.ConfigMap? { nil }
     func secret(_ name: String, namespace: String) async throws -> CoreV1.Secret? { nil }

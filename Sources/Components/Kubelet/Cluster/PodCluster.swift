@@ -3,18 +3,18 @@ internal import KubernetesAPI
 /// The kubelet's API server calls on behalf of a pod. A protocol, so that a pod's runner can be tested without a
 /// server.
 protocol PodCluster: Sendable {
-    /// Nil when there is none.
+    /// Returns the ConfigMap; nil if it does not exist.
     func configMap(_ name: String, namespace: String) async throws -> CoreV1.ConfigMap?
-    /// Nil when there is none.
+    /// Returns the Secret; nil if it does not exist.
     func secret(_ name: String, namespace: String) async throws -> CoreV1.Secret?
     /// All ClusterTrustBundles.
     func trustBundles() async throws -> [CertificatesV1alpha1.ClusterTrustBundle]
-    /// Nil when there is none.
+    /// Returns the PVC; nil if it does not exist.
     func claim(_ name: String, namespace: String) async throws -> CoreV1.PersistentVolumeClaim?
-    /// Writes what a claim's status has come to.
+    /// Updates a PVC's status.
     func writeStatus(of claim: CoreV1.PersistentVolumeClaim) async throws
-    /// The persistent volume that a claim of a pod's namespace is bound to.
-    /// - Throws: an error that says what is missing when there is none yet.
+    /// Returns the PersistentVolume that a PVC in the pod's namespace is bound to.
+    /// - Throws: an error that says what is missing, if there is no such volume yet.
     func volume(ofClaim name: String, for pod: CoreV1.Pod) async throws -> CoreV1.PersistentVolume
     /// The RuntimeClass, which names its pods' runtime handler; nil when there is no such class.
     func runtimeClass(_ name: String) async throws -> NodeV1.RuntimeClass?
@@ -35,6 +35,6 @@ protocol PodCluster: Sendable {
     func writeStatus(of pod: CoreV1.Pod) async throws -> StatusWriter.Answer
     /// Deletes a pod that has stopped. One that is gone is no error.
     func delete(_ pod: CoreV1.Pod) async throws
-    /// Notes an event; never waits.
+    /// Records an event without waiting.
     func record(_ event: PodEvent, about pod: CoreV1.Pod)
 }

@@ -5,12 +5,12 @@ internal import Logging
 internal import Synchronization
 internal import Wire
 
-/// Watches the config maps and secrets that pods of this node refer to, each one by its name: a kubelet may see no
-/// others.
+/// Watches the ConfigMaps and Secrets that this node's pods refer to. Each is watched by name, because a kubelet may
+/// not read any others.
 ///
 /// State: `Mutex`; watches run as children of `run`.
 final class ReferenceWatcher: Sendable {
-    /// One object.
+    /// The identity of a ConfigMap or Secret.
     struct Reference: Hashable, Sendable {
         var isSecret: Bool
         var namespace: String
@@ -18,7 +18,7 @@ final class ReferenceWatcher: Sendable {
     }
 
     private struct State {
-        /// By the uid of the pod that refers to them.
+        /// The objects that each pod refers to, by pod UID.
         var wanted: [String: Set<Reference>] = [:]
         var watched: Set<Reference> = []
     }
@@ -35,7 +35,7 @@ final class ReferenceWatcher: Sendable {
         self.logger = logger
     }
 
-    /// Makes `names` what a pod refers to.
+    /// Sets the objects that a pod refers to.
     func require(_ names: ReferencedObjects.Names, for metadata: MetaV1.ObjectMeta) {
         let namespace = metadata.namespace
         let configMaps = names.configMaps.map { Reference(isSecret: false, namespace: namespace, name: $0) }
@@ -47,12 +47,12 @@ final class ReferenceWatcher: Sendable {
         if isNew { self.wakeup.signal() }
     }
 
-    /// A pod is gone.
+    /// Drops the references of a pod that is gone.
     func release(uid: String) {
         self.state.withLock { $0.wanted[uid] = nil }
     }
 
-    /// Watches until cancelled; `didChange` is told the uids of the pods that refer to what changed.
+    /// Watches until cancelled. Calls `didChange` with the UIDs of the pods that refer to a changed object.
     func run(_ didChange: @escaping @Sendable (Set<String>) -> Void) async {
         await withDiscardingTaskGroup { group in
             while !Task.isCancelled {
@@ -96,7 +96,7 @@ final class ReferenceWatcher: Sendable {
             fieldSelector: "metadata.name=\(reference.name)"
         )
         informers.onChange(scope) { _ in
-            // What the first list shows counts as a change as well: it may have come after the pod asked for it.
+            // The initial list also counts as a change, because the object may have appeared after the pod read it.
             didChange(self.users(of: reference))
         }
         await withTaskGroup(of: Void.self) { group in

@@ -4,7 +4,7 @@ package struct CPUSet: Hashable, Sendable, CustomStringConvertible {
 
     package init(_ ids: some Sequence<Int> = []) { self.ids = Set(ids) }
 
-    /// Reads a list; nil when it is none.
+    /// Parses a CPU list; returns nil if it is malformed.
     package init?(_ text: String) {
         self.ids = []
         let trimmed = text.filter { !$0.isWhitespace }
@@ -18,7 +18,7 @@ package struct CPUSet: Hashable, Sendable, CustomStringConvertible {
         }
     }
 
-    /// More than any kernel has.
+    /// An upper bound for CPU IDs, higher than any kernel supports.
     private static let idMax = 65_536
 
     package var isEmpty: Bool { self.ids.isEmpty }

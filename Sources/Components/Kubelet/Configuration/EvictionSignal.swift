@@ -7,7 +7,7 @@ enum EvictionSignal: String, Hashable, Sendable, CaseIterable {
     case imageFSInodesFree = "imagefs.inodesFree"
     case pidAvailable = "pid.available"
 
-    /// The resource that pods are evicted to win back, as events and messages name it.
+    /// The resource that eviction reclaims for this signal, as events and messages name it.
     var resource: String {
         switch self {
         case .memoryAvailable: "memory"

@@ -9,7 +9,7 @@ package struct EvictionThreshold: Hashable, Sendable {
         /// 0.1 is 10 %.
         case share(Double)
 
-        /// The amount in whole units of a resource of which there are so many.
+        /// Returns the amount in whole units, for a resource of the given capacity.
         func units(of capacity: Int64) -> Int64 {
             switch self {
             case .amount(let quantity): quantity.value

@@ -2,7 +2,7 @@ package import KubernetesAPI
 package import Transport
 
 extension Kubelet {
-    /// Everything a kubelet is told from outside.
+    /// The kubelet's configuration.
     package struct Configuration: Sendable {
         /// The node's name.
         package var nodeName: String
@@ -14,7 +14,7 @@ extension Kubelet {
         package var rootDirectory = "/var/lib/martlet/kubelet"
         /// The directory for container logs.
         package var podLogsDirectory = "/var/log/pods"
-        /// Manifests of static pods; nil for none.
+        /// The path of the static pod manifests; nil for none.
         package var podManifestPath: String?
         /// The DNS servers of pods with the `ClusterFirst` DNS policy.
         package var clusterDNS: [String] = ["10.96.0.10"]
@@ -35,33 +35,33 @@ extension Kubelet {
         /// True with `--cloud-provider external`: a cloud controller manager initializes the node and keeps its
         /// addresses.
         package var hasCloudProvider = false
-        /// True if `nodeIPs` were detected and not given, so that they do not bind a cloud provider.
+        /// True if `nodeIPs` were detected rather than configured, so that a cloud provider need not keep them.
         package var areNodeIPsDetected = false
-        /// The port that tells anybody whether the kubelet lives; nil for none.
+        /// The port of the unauthenticated health endpoint; nil for none.
         package var healthzPort: Int?
-        /// The address of that port.
+        /// The address of the health endpoint.
         package var healthzAddress = "127.0.0.1"
-        /// The port and address of the kubelet's own server; port 0 picks one, nil serves nothing.
+        /// The port of the kubelet's server; 0 picks a free port, and nil disables the server.
         package var port: Int? = 10250
-        /// The address to serve at.
+        /// The address of the kubelet's server.
         package var address = "0.0.0.0"
-        /// The serving certificate; without it, what `certificateDirectory` has.
+        /// The serving certificate; if nil, the one in `certificateDirectory` is used.
         package var serverCertificate: RenewableCertificate?
         /// The directory for certificates that the kubelet obtained or generated; if nil, it generates none.
         package var certificateDirectory: String?
         /// True if the serving certificate is requested from the API server and rotated before it expires.
         package var requestsServerCertificate = false
-        /// The authority whose clients the server knows, PEM; nil knows none.
+        /// The CA that verifies client certificates, as PEM; if nil, no client certificate is accepted.
         package var clientCAPEM: String?
         /// Authentication and authorization for the kubelet's server.
         package var access = AccessOptions()
-        /// Pods at a time, as the node tells the scheduler.
+        /// The maximum number of pods, which the node reports to the scheduler.
         package var maxPods = 110
-        /// A log that grows larger is set aside.
+        /// The size above which a container's log is rotated.
         package var logMaxBytes: Int64 = 10 << 20
         /// The number of log files kept per container.
         package var logMaxFiles = 5
-        /// The control group that `kubepods`, the one of all pods, is in.
+        /// The parent of `kubepods`, the cgroup of all pods.
         package var cgroupRoot = "/"
         /// True if pods get cgroups by QoS class; otherwise the runtime places their containers where it likes, or all
         /// in `cgroupRoot`.
@@ -70,7 +70,7 @@ extension Kubelet {
         package var cgroupDriver = CgroupDriver.cgroupfs
         /// True if the CPU limits of containers and pods are enforced.
         package var enforcesCPULimits = true
-        /// Processes and threads that one pod may have; none of its own for -1.
+        /// The maximum number of processes and threads per pod; -1 for no per-pod limit.
         package var podProcessesMax: Int64 = -1
 
         /// Resources reserved for the system: `cpu`, `memory`, `ephemeral-storage`, `pid`.
@@ -79,9 +79,9 @@ extension Kubelet {
         package var kubeReserved: [String: Quantity] = [:]
         /// Node allocatable enforcement: the groups that are limited to their share of the node.
         package var nodeEnforcement: Set<NodeEnforcement> = [.pods]
-        /// The control group of the system; needed to enforce what is reserved for it.
+        /// The cgroup of the system daemons; required to enforce `systemReserved`.
         package var systemReservedCgroup = ""
-        /// The control group of the node's own programs.
+        /// The cgroup of the Kubernetes daemons; required to enforce `kubeReserved`.
         package var kubeReservedCgroup = ""
         /// The reserved CPU set; nil picks as many CPUs as are reserved.
         package var reservedCPUs: CPUSet?
@@ -101,28 +101,28 @@ extension Kubelet {
         package var evictionThresholds = EvictionThreshold.defaults
         /// The time for which a node pressure condition stays set after the pressure has ended.
         package var evictionPressureTransitionPeriod = Duration.seconds(300)
-        /// The longest grace of a pod that goes for a soft threshold.
+        /// The maximum grace period of a pod that is evicted for a soft threshold.
         package var evictionMaxPodGraceSeconds: Int64 = 0
         /// The grace periods for graceful node shutdown, by pod priority, lowest first; empty disables it.
         package var shutdownPeriods: [ShutdownPeriod] = []
-        /// Unused images go when their disk is as full as this, in percent,
+        /// The disk usage, in percent, at which image garbage collection starts.
         package var imageHighThresholdPercent = 85
-        /// until it is only as full as this,
+        /// The disk usage, in percent, that image garbage collection frees space down to.
         package var imageLowThresholdPercent = 80
-        /// and only those that have been here as long as this.
+        /// The minimum age of an unused image before it is garbage collected.
         package var imageAgeMin = Duration.seconds(120)
 
         /// The feature gates enabled beyond the defaults of Kubernetes 1.32.
         package var features = FeatureGates()
 
-        /// A configuration with the usual choices for everything else.
+        /// Creates a configuration with defaults for all other settings.
         package init(nodeName: String, nodeIPs: [String], runtimeSocketPath: String) {
             self.nodeName = nodeName
             self.nodeIPs = nodeIPs
             self.runtimeSocketPath = runtimeSocketPath
         }
 
-        /// All that is kept from pods.
+        /// The total of the resources that are reserved and therefore not available to pods.
         var reserved: [String: Quantity] {
             var result = self.systemReserved.merging(self.kubeReserved) { $0 + $1 }
             if let cpus = self.reservedCPUs { result["cpu"] = Quantity(Int64(cpus.count)) }

@@ -1,12 +1,12 @@
-/// On whom the division of the node is enforced, by the words of `--enforce-node-allocatable`.
+/// A value of `--enforce-node-allocatable`: a group of processes that is limited to its share of the node.
 package enum NodeEnforcement: String, Sendable, CaseIterable {
-    /// All pods together get no more than what is not reserved.
+    /// All pods together are limited to the resources that are not reserved.
     case pods
-    /// The system gets no more than what is reserved for it,
+    /// The system daemons are limited to their reserved resources.
     case systemReserved = "system-reserved"
-    /// or is only held to its share of the CPUs.
+    /// The system daemons are limited only to their reserved share of the CPUs.
     case systemReservedCompressible = "system-reserved-compressible"
-    /// So do the node's own programs.
+    /// The Kubernetes daemons are limited to their reserved resources.
     case kubeReserved = "kube-reserved"
     case kubeReservedCompressible = "kube-reserved-compressible"
 }

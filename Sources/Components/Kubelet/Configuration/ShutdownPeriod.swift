@@ -2,18 +2,18 @@ internal import Core
 
 /// The node shutdown grace period for pods from one priority up to that of the next period.
 package struct ShutdownPeriod: Hashable, Sendable {
-    /// The lowest priority that it is for.
+    /// The lowest pod priority that the period applies to.
     package var priority: Int32
-    /// Zero ends pods at once.
+    /// The grace period; zero kills pods at once.
     package var duration: Duration
 
-    /// A period.
+    /// Creates a period for pods of at least the given priority.
     package init(priority: Int32, duration: Duration) {
         self.priority = priority
         self.duration = duration
     }
 
-    /// From this priority on pods are critical: `system-cluster-critical`.
+    /// The lowest priority of critical pods: that of `system-cluster-critical`.
     static let criticalPriority: Int32 = 2_000_000_000
 
     /// The periods for `--shutdown-grace-period` and `--shutdown-grace-period-critical-pods`; empty if both are zero.
@@ -34,7 +34,7 @@ package struct ShutdownPeriod: Hashable, Sendable {
         ]
     }
 
-    /// Reads `100000=10s,0=60s`, in the order of the priorities.
+    /// Parses a list like `100000=10s,0=60s`, and returns the periods by ascending priority.
     package static func parse(_ text: String) throws(ShutdownFlagError) -> [ShutdownPeriod] {
         var periods: [Int32: Duration] = [:]
         for item in text.split(separator: ",") {
@@ -53,7 +53,7 @@ package struct ShutdownPeriod: Hashable, Sendable {
     }
 }
 
-/// A flag about the node's shutdown that cannot be.
+/// An invalid value of a graceful node shutdown flag.
 package struct ShutdownFlagError: Error, Hashable, Sendable, CustomStringConvertible {
     /// The message, naming the flag and its valid values.
     package var description: String

@@ -16,12 +16,12 @@ struct ContainerCollector: Sendable {
         while (try? await self.context.clock.tick(every: Self.interval)) != nil { await self.collect() }
     }
 
-    /// Looks once.
-    /// - Parameter isShort: the node is short of disk, so that pods that have ended keep their status alone.
+    /// Runs one round of garbage collection.
+    /// - Parameter isShort: true under disk pressure, when pods that have ended keep only their status.
     func collect(isShort: Bool = false) async {
         let collection = ContainerCollection(isShort: isShort)
         do throws(CRIError) {
-            // In this order: a container that comes in between is in a sandbox that stays.
+            // Sandboxes are listed first: a container created between the two calls is then in a sandbox that stays.
             let sandboxes = try await self.context.cri.listPodSandboxes()
             let containers = try await self.context.cri.listContainers()
             for id in collection.replaced(sandboxes, containers) { try await self.context.cri.removePodSandbox(id) }
@@ -46,7 +46,7 @@ struct ContainerCollector: Sendable {
         ofPod uid: String,
         _ containers: [CRI.Container]
     ) async throws(CRIError) {
-        // One that is still ready is being stopped.
+        // A sandbox that is still ready is in the middle of being stopped.
         guard sandbox.state == .sandboxNotready else { return }
         for container in containers where container.podSandboxId == sandbox.id {
             try await self.context.cri.removeContainer(container.id)
@@ -57,11 +57,11 @@ struct ContainerCollector: Sendable {
     }
 }
 
-/// Decides what of pods that have ended may go from the runtime (container garbage collection). Pure.
+/// Decides which containers and sandboxes may be removed from the runtime (container garbage collection). Pure.
 ///
-/// Of a pod that runs, its machine keeps the newest container of each name and the one before it; sandboxes that were
-/// replaced go here, once no container is left in them. A pod that has ended keeps its containers and logs until it is
-/// deleted, unless it was evicted or the node is short of disk.
+/// For a running pod, `PodMachine` keeps the two newest containers of each name; replaced sandboxes are removed here,
+/// once they hold no container. A pod that has ended keeps its containers and logs until it is deleted, unless it was
+/// evicted or the node is under disk pressure.
 struct ContainerCollection {
     /// The known state of a pod.
     enum PodState { case unknown, present, ended, evicted }
@@ -69,11 +69,11 @@ struct ContainerCollection {
     /// True if the node is under disk pressure.
     var isShort = false
 
-    /// The pods, by uid, of which nothing has to stay.
+    /// Returns the UIDs of the pods that may be removed from the runtime entirely.
     func pods(in sandboxes: [CRI.PodSandbox], _ state: (String) -> PodState) -> Set<String> {
         Set(sandboxes.compactMap { $0.labels[KubernetesLabel.podUID] }).filter { uid in
             switch state(uid) {
-            // What nobody knows is ended first (`OrphanCleaner`).
+            // `OrphanCleaner` stops unknown pods first.
             case .unknown, .present: false
             case .ended: self.isShort
             case .evicted: true

@@ -1,16 +1,16 @@
 internal import KubernetesAPI
 internal import Wire
 
-/// Describes a container to the runtime. Pure: files and directories that it mounts are there already.
+/// Builds a container's CRI configuration. Pure: the files and directories that it mounts exist already.
 struct ContainerConfigBuilder {
     let pod: CoreV1.Pod
     let container: CoreV1.Container
     let request: StartRequest
     let node: NodeFacts
     let environment: EnvironmentBuilder.Variables
-    /// In the order in which they are made.
+    /// The mounts, in the order in which they are applied.
     let mounts: [CRI.Mount]
-    /// The runtime's id of the container whose processes this one is to see.
+    /// The runtime's ID of the target container, whose PID namespace this container joins.
     var target: String?
     /// The settings the container needs to use its devices.
     var devices = DeviceAccess()
@@ -18,9 +18,9 @@ struct ContainerConfigBuilder {
     var blockDevices: [CRI.Device] = []
     /// The CPUs to run on; nil for any.
     var cpus: CPUSet?
-    /// The pod's own users; nil for the machine's.
+    /// The pod's user namespace; nil for the host's.
     var users: CRI.UserNamespace?
-    /// Its own system call filter; nil for none.
+    /// The path of the container's `Localhost` seccomp profile; nil for none.
     var seccompFile: String?
     /// True if the runtime's default seccomp profile applies when the pod specifies none.
     var filtersAllCalls = false
@@ -43,7 +43,7 @@ struct ContainerConfigBuilder {
             try expansion.expand(word, in: "the command with its args") { values[$0] }
         }
         config.workingDir = self.container.workingDir
-        // What the pod itself says, comes later and wins.
+        // The pod's own variables come last, so that they override those of device plugins.
         config.envs = (self.devices.variables + self.environment).map { variable in
             CRI.KeyValue {
                 $0.key = variable.name
@@ -76,7 +76,7 @@ struct ContainerConfigBuilder {
         if let seccompFile { config.linux.securityContext.seccomp.localhostRef = seccompFile }
         if let users {
             config.linux.securityContext.namespaceOptions.usernsOptions = users
-            // What is mounted belongs to the same users inside as it does outside.
+            // With ID-mapped mounts, files have the same owners inside the container as outside.
             for index in config.mounts.indices {
                 config.mounts[index].uidMappings = users.uids
                 config.mounts[index].gidMappings = users.gids

@@ -11,7 +11,7 @@ struct ContainerFiles {
     let paths: PodPaths
     /// The host paths of the pod's volumes, by name.
     let volumes: [String: String]
-    /// The references of the images that volumes show, by what stands for these among containers.
+    /// The image references of the pod's image volumes, keyed by `PodSpec.imageName(ofVolume:)`.
     let images: [String: String]
     let system: any SystemCalls
     let logger: Logger
@@ -66,7 +66,7 @@ struct ContainerFiles {
         }
     }
 
-    /// Anyone may write it: the container may run as any user.
+    /// Creates the termination message file. It is world-writable, because the container may run as any user.
     private func makeTerminationFile(attempt: UInt32) throws(SyscallError) -> String {
         let path = self.paths.terminationMessage(self.container.name, attempt: attempt)
         try self.paths.openRoot().write([], to: path, mode: 0o666)
@@ -138,7 +138,7 @@ struct ContainerFiles {
             try SubPath(volume: hostPath, path: subPath).bind(at: target, in: self.paths.openRoot(), self.system)
             return target
         } catch {
-            // How the host looks is none of the pod's business.
+            // The details are only logged, so that the pod's status does not reveal the host's layout.
             self.logger.warning("failed to bind-mount subPath", metadata: [LogKey.error: "\(error)"])
             let place = "volumeMount \"\(volume)\" of container \"\(self.container.name)\""
             throw StartFailure(.config, "failed to prepare subPath for \(place)")

@@ -7,7 +7,7 @@ enum ContainerResources {
     private static let sharesMax: Int64 = 262_144
     static let periodMicroseconds: Int64 = 100_000
     private static let quotaMin: Int64 = 1000
-    /// Whoever wants more than a million CPUs gets no more than that.
+    /// The cap on CPU amounts: a million CPUs.
     static let milliCPUMax: Int64 = 1_000_000_000
 
     static func make(
@@ -29,7 +29,7 @@ enum ContainerResources {
         let memoryLimit = limits["memory"]?.amount.value ?? 0
         if memoryLimit > 0 {
             resources.memoryLimitInBytes = memoryLimit
-            // No swap beside it.
+            // A swap limit that equals the memory limit allows no swap.
             resources.memorySwapLimitInBytes = memoryLimit
         }
         resources.hugepageLimits = limits.sorted { $0.key < $1.key }.compactMap { name, quantity in
@@ -46,7 +46,7 @@ enum ContainerResources {
         return resources
     }
 
-    /// `2MB` for the resource `hugepages-2Mi`: as control groups name it. Nil for another resource.
+    /// Returns a huge page size as cgroups name it: `2MB` for the resource `hugepages-2Mi`. Nil for other resources.
     static func hugePageSize(_ resource: String) -> String? {
         let prefix = "hugepages-"
         guard resource.hasPrefix(prefix),

@@ -32,12 +32,12 @@ struct PodPaths: Hashable, Sendable {
     /// The directory of the containers' `subPath` bind mounts.
     var subPaths: String { self.root + "/volume-subpaths" }
 
-    /// The part that one mount of a container shows.
+    /// Returns the bind mount target for the `subPath` of one of a container's volume mounts.
     func subPath(of volume: String, container: String, index: Int) -> String {
         "\(self.subPaths)/\(volume)/\(container)/\(index)"
     }
 
-    /// The file for a container's last words.
+    /// Returns the path of a container's termination message file.
     func terminationMessage(_ container: String, attempt: UInt32) -> String {
         "\(self.root)/containers/\(container)/\(attempt)"
     }

@@ -14,7 +14,7 @@ struct ResolverConfiguration: Hashable, Sendable {
             guard let keyword = words.first, !keyword.hasPrefix("#"), !keyword.hasPrefix(";") else { continue }
             switch keyword {
             case "nameserver": self.servers += words.dropFirst().prefix(1)
-            // The root alone, as systemd-resolved writes it, is no domain to search: musl would look for nothing else.
+            // systemd-resolved writes a lone `.`. It is dropped, because musl would then search nothing else.
             case "search": self.searches = words.dropFirst().filter { $0 != "." }.map(Self.withoutDot)
             case "options": self.options += words.dropFirst()
             default: break
@@ -61,7 +61,7 @@ struct ResolverConfiguration: Hashable, Sendable {
     private mutating func add(_ wishes: CoreV1.PodDNSConfig) {
         self.servers = (self.servers + wishes.nameservers).uniqued()
         self.searches = (self.searches + wishes.searches).uniqued()
-        // The last option of a name wins, at the place where it stands.
+        // If an option's name is repeated, the last one wins and keeps its position.
         var names: Set<String> = []
         let wished = wishes.options.reversed().filter { names.insert($0.name).inserted }.reversed()
         self.options.removeAll { option in
@@ -72,7 +72,7 @@ struct ResolverConfiguration: Hashable, Sendable {
         }
     }
 
-    /// As the runtime is told.
+    /// The configuration in CRI form.
     var cri: CRI.DNSConfig {
         CRI.DNSConfig {
             $0.servers = self.servers

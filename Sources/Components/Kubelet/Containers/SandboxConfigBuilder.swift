@@ -2,12 +2,12 @@ internal import KubernetesAPI
 internal import Linux
 internal import Wire
 
-/// Describes a pod's sandbox to the runtime. Pure.
+/// Builds the CRI configuration of a pod's sandbox. Pure.
 struct SandboxConfigBuilder {
     let pod: CoreV1.Pod
     let configuration: Kubelet.Configuration
     let hostResolver: ResolverConfiguration
-    /// The pod's own users; nil for the machine's.
+    /// The pod's user namespace; nil for the host's.
     var users: CRI.UserNamespace?
 
     func build(attempt: UInt32) -> CRI.PodSandboxConfig {
@@ -51,7 +51,7 @@ struct SandboxConfigBuilder {
         ]
     }
 
-    /// The pod's own wish, or its name, which may be longer than a host's.
+    /// Returns `spec.hostname` if it is set, and otherwise the pod's name truncated to a valid host name.
     static func hostname(of pod: CoreV1.Pod) -> String {
         guard pod.spec.hostname.isEmpty else { return pod.spec.hostname }
         var name = pod.metadata.name.prefix(63)

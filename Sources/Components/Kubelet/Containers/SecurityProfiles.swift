@@ -12,7 +12,7 @@ enum SecurityProfiles {
         }
     }
 
-    /// The file of a container's own system call filter, below the directory for them; nil when it asks for none.
+    /// Returns the path of a container's `Localhost` seccomp profile below `directory`; nil if it has none.
     static func seccompFile(
         of container: CoreV1.Container,
         in spec: CoreV1.PodSpec,
@@ -29,14 +29,14 @@ enum SecurityProfiles {
         return "\(directory)/\(name)"
     }
 
-    /// - Parameter filtersAll: whether the runtime's own filter applies where there is no wish; otherwise nothing is
-    ///   filtered, as in Kubernetes.
+    /// - Parameter filtersAll: true if the runtime's default profile applies when none is specified; otherwise the
+    ///   container is unconfined, as in Kubernetes.
     static func seccomp(_ profile: CoreV1.SeccompProfile?, filtersAll: Bool = false) -> CRI.SecurityProfile {
         let usual = filtersAll ? "RuntimeDefault" : "Unconfined"
         return Self.profile(type: profile?.type ?? usual, local: profile?.localhostProfile)
     }
 
-    /// Nil without a wish: the runtime's own profile applies where the kernel has one.
+    /// Returns nil if no profile is specified. The runtime's default profile then applies if the kernel has AppArmor.
     static func appArmor(_ profile: CoreV1.AppArmorProfile?) -> CRI.SecurityProfile? {
         profile.map { Self.profile(type: $0.type, local: $0.localhostProfile) }
     }
@@ -62,7 +62,7 @@ enum SecurityProfiles {
         "/proc/bus", "/proc/fs", "/proc/irq", "/proc/sys", "/proc/sysrq-trigger",
     ]
 
-    /// Of one container.
+    /// Returns the security context of one container.
     static func container(
         _ container: CoreV1.Container,
         in spec: CoreV1.PodSpec,
@@ -74,7 +74,7 @@ enum SecurityProfiles {
         context.namespaceOptions = Self.namespaces(spec)
         context.privileged = own?.privileged ?? false
         context.readonlyRootfs = own?.readOnlyRootFilesystem ?? false
-        // What may gain privileges is decided by the capabilities unless the pod forbids it.
+        // Unless the container forbids privilege escalation, only its capabilities restrict it.
         context.noNewPrivs = own?.allowPrivilegeEscalation == false
         if let user = own?.runAsUser ?? pod?.runAsUser {
             context.runAsUser = CRI.Int64Value { $0.value = user }
@@ -98,7 +98,7 @@ enum SecurityProfiles {
         return context
     }
 
-    /// Of a pod's sandbox.
+    /// Returns the security context of a pod's sandbox.
     static func sandbox(_ spec: CoreV1.PodSpec) -> CRI.LinuxSandboxSecurityContext {
         var context = CRI.LinuxSandboxSecurityContext()
         context.namespaceOptions = Self.namespaces(spec)

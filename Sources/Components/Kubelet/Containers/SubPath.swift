@@ -1,15 +1,16 @@
 internal import Glibc
 internal import Linux
 
-/// A part of a volume that a container is to see. The pod may write into the volume at any time, so no name in it is
-/// trusted twice: what was found is held open, and bound as such to a place of the kubelet's own. Blocking.
+/// The `subPath` of a volume mount. The pod may change the volume at any time, so a path that was checked is never
+/// looked up again: the file is held open, and its descriptor is bind-mounted to a path that the kubelet owns.
+/// Blocking.
 struct SubPath {
     /// The volume's host path.
     let volume: String
-    /// Below it; without `..`.
+    /// The path within the volume, without `..`.
     let path: String
 
-    /// Binds the part to `target` in the pod's directory; a directory is made where there is none.
+    /// Bind-mounts the subpath at `target` in the pod's directory. A missing subpath is created as a directory.
     func bind(at target: String, in pod: ConfinedDirectory, _ system: any SystemCalls) throws {
         let place = try self.open()
         if try system.mountTable().entries.contains(where: { $0.target == target }) {
@@ -20,13 +21,13 @@ struct SubPath {
         if try Self.status(of: place).st_mode & S_IFMT == S_IFDIR {
             try pod.makeDirectory(target, mode: 0o750)
         } else {
-            // Whatever it is, a file can be its place.
+            // A regular file can be the mount point for anything but a directory.
             try pod.write([], to: target, mode: 0o640)
         }
         try system.mount(Mount(source: "/proc/self/fd/\(place.number)", target: target, flags: .bind))
     }
 
-    /// The part itself: links are followed as long as they stay in the volume.
+    /// Opens the subpath. Symlinks are followed as long as they stay in the volume.
     func open() throws -> Descriptor {
         let root = try Self.realPath(self.volume)
         let whole = "\(self.volume)/\(self.path)"
@@ -36,10 +37,10 @@ struct SubPath {
 
     // MARK: Steps
 
-    /// No name on the way is followed where a link could lead elsewhere.
+    /// The flags that open a path component without following a symlink.
     private static let flags: OpenFlags = [.pathOnly, .noFollow]
 
-    /// Opens a path without links, name by name: one that has become a link meanwhile is an error.
+    /// Opens a resolved path component by component. Throws if a component has become a symlink in the meantime.
     private static func open(_ path: String, below root: String) throws -> Descriptor {
         guard path == root || path.hasPrefix(root == "/" ? root : root + "/") else {
             throw OperationError("\(path) is outside of \(root)")

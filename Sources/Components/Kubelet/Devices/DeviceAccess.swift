@@ -7,7 +7,7 @@ struct DeviceAccess: Equatable, Sendable {
     private(set) var mounts: [CRI.Mount] = []
     private(set) var devices: [CRI.Device] = []
     private(set) var annotations: [String: String] = [:]
-    /// Of the Container Device Interface.
+    /// The devices' Container Device Interface (CDI) names.
     private(set) var names: [String] = []
 
     mutating func add(_ response: DevicePluginAPI.ContainerAllocateResponse) {

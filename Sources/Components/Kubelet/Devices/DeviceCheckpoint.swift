@@ -3,8 +3,8 @@ internal import Documents
 internal import Linux
 internal import Wire
 
-/// The file in which the kubelet remembers which container has which devices: Kubernetes' own form, but for its
-/// checksum, which is one of Go's memory. Pure, but for reading and writing.
+/// The checkpoint file that records which container has which devices. It has Kubernetes' format, except for the
+/// checksum, which depends on Go's in-memory representation. Pure, apart from reading and writing.
 struct DeviceCheckpoint: Equatable {
     var assignments: [DeviceLedger.Holder: [String: DeviceLedger.Assignment]] = [:]
     /// The resources that had plugins.
@@ -18,7 +18,7 @@ struct DeviceCheckpoint: Equatable {
         self.resources = Set(ledger.resources.keys)
     }
 
-    /// Reads a file; nothing of one that cannot be read.
+    /// Parses a checkpoint, skipping whatever is malformed.
     init(json: JSONValue) {
         let data = json["Data"]
         for entry in data?["PodDeviceEntries"]?.array ?? [] {
@@ -37,7 +37,7 @@ struct DeviceCheckpoint: Equatable {
         self.resources = Set(data?["RegisteredDevices"]?.object?.keys ?? [])
     }
 
-    /// - Parameter ledger: knows where the devices are.
+    /// - Parameter ledger: supplies the NUMA nodes of the devices.
     func json(_ ledger: DeviceLedger) -> JSONValue {
         var entries: [JSONValue] = []
         let holders = self.assignments.keys.sorted { ($0.uid, $0.container) < ($1.uid, $1.container) }

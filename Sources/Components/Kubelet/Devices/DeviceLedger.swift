@@ -7,7 +7,7 @@ struct DeviceLedger {
     struct Resource: Hashable {
         /// The devices that the plugin last reported, by ID.
         var devices: [String: Device] = [:]
-        /// The plugin is there.
+        /// True if the resource's plugin is connected.
         var isConnected = false
         var options = DevicePluginAPI.DevicePluginOptions()
     }
@@ -15,7 +15,7 @@ struct DeviceLedger {
     /// One device.
     struct Device: Hashable {
         var isHealthy: Bool
-        /// Empty when the plugin does not say.
+        /// The device's NUMA nodes; empty if the plugin reports none.
         var nodes: NUMAMask
     }
 
@@ -26,7 +26,7 @@ struct DeviceLedger {
         var response: DevicePluginAPI.ContainerAllocateResponse?
     }
 
-    /// Of a pod's container.
+    /// The identity of a container that holds devices.
     struct Holder: Hashable, Sendable {
         var uid: String
         var container: String
@@ -42,7 +42,7 @@ struct DeviceLedger {
         self.resources[name]?.options = options
     }
 
-    /// Takes in a plugin's list, the whole of it.
+    /// Replaces a resource's devices with the complete list that its plugin reported.
     mutating func report(_ devices: [DevicePluginAPI.Device], of name: String) {
         self.resources[name]?.devices = Dictionary(
             devices.map { device in
@@ -54,7 +54,7 @@ struct DeviceLedger {
 
     private static let healthy = "Healthy"
 
-    /// The plugin is gone: its devices are there, but nobody may have them.
+    /// Marks a resource's plugin as gone. Its devices still count as capacity, but cannot be allocated.
     mutating func disconnect(_ name: String) {
         guard var resource = self.resources[name] else { return }
         resource.isConnected = false
@@ -96,14 +96,14 @@ struct DeviceLedger {
         return (healthy.subtracting(taken), reusable.subtracting(taken))
     }
 
-    /// From where so many devices can be had; nil when nothing is known of where they are.
+    /// Returns the topology hints for allocating `count` devices; nil if no device reports its NUMA nodes.
     func hints(_ name: String, _ count: Int, holder: Holder, pod: CoreV1.Pod, nodes: [Int]) -> [TopologyHint]? {
         guard let resource = self.resources[name], resource.devices.values.contains(where: { !$0.nodes.isEmpty }) else {
             return nil
         }
         let own = self.assignments[holder]?[name]?.devices
         let free = self.free(name, for: pod).free
-        // A device that is near no node is near all of them.
+        // A device without NUMA affinity counts as local to every NUMA node.
         func near(_ nodes: NUMAMask) -> Set<String> {
             Set(resource.devices.filter { $0.value.nodes.isEmpty || $0.value.nodes.intersects(nodes) }.keys)
         }
@@ -154,7 +154,7 @@ struct DeviceLedger {
         return Offer(needed: count, fixed: fixed, groups: groups)
     }
 
-    /// The devices that are given: those that the plugin prefers, where it may choose, come first.
+    /// Returns the devices to allocate. Within each group of the offer, those that the plugin prefers come first.
     static func choose(_ offer: Offer, preferred: [String] = []) -> Set<String> {
         var chosen = offer.fixed
         for group in offer.groups {

@@ -21,7 +21,7 @@ extension DeviceManager {
                 await client.shutdown()
                 try self.add(info.name, socket: socket, try result.get())
             },
-            // Its list of devices ends with it.
+            // Nothing is needed here: the plugin's device stream ends when the plugin does.
             remove: { _ in }
         )
     }

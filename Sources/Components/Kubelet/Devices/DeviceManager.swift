@@ -8,10 +8,10 @@ internal import Synchronization
 internal import Transport
 internal import Wire
 
-/// Gives containers devices. Programs of the devices' makers, device plugins, say what there is: they register at the
-/// kubelet's socket and are asked over their own.
+/// Allocates devices to containers. Device plugins report the available devices: they register on the kubelet's socket,
+/// and the kubelet calls them on their own sockets.
 ///
-/// State: `Mutex`; what a plugin says is followed by children of `run`.
+/// State: `Mutex`; children of `run` follow the plugins' device streams.
 final class DeviceManager: Sendable {
     private struct Plugin: Sendable {
         var resource: String
@@ -33,8 +33,8 @@ final class DeviceManager: Sendable {
     private let arrivals: AsyncStream<Plugin>
     private let door: AsyncStream<Plugin>.Continuation
 
-    /// Takes up what an earlier kubelet gave out. Blocking.
-    /// - Parameter directory: where the sockets are.
+    /// Restores the allocations of an earlier kubelet from the checkpoint. Blocking.
+    /// - Parameter directory: the directory of the sockets and the checkpoint.
     init(directory: String, logger: Logger) {
         self.directory = directory
         self.logger = logger
@@ -45,7 +45,7 @@ final class DeviceManager: Sendable {
         let checkpoint = DeviceCheckpoint(json: json)
         self.state.withLock { state in
             state.ledger.assignments = checkpoint.assignments
-            // Until their plugins are back, there are none.
+            // The resources have no devices until their plugins register again.
             for name in checkpoint.resources { state.ledger.resources[name] = DeviceLedger.Resource() }
         }
     }
@@ -96,7 +96,7 @@ final class DeviceManager: Sendable {
         return DevicePluginAPI.Empty()
     }
 
-    /// Asks a plugin from now on for a resource, in place of an earlier one of the resource.
+    /// Starts using a plugin for a resource, replacing any earlier plugin for that resource.
     func add(_ resource: String, socket: String, _ options: DevicePluginAPI.DevicePluginOptions) throws {
         let client = try DevicePluginClient(socket: socket, logger: self.logger)
         self.door.yield(Plugin(resource: resource, options: options, client: client))
@@ -109,7 +109,7 @@ final class DeviceManager: Sendable {
         return !parts[0].hasSuffix("kubernetes.io") && parts.joined().allSatisfy { $0.isASCII && !$0.isWhitespace }
     }
 
-    /// Follows what a plugin says of its devices until it ends.
+    /// Follows a plugin's device stream until it ends.
     private func follow(_ plugin: Plugin) async {
         let name = plugin.resource
         let earlier = self.state.withLock { state in
@@ -137,12 +137,12 @@ final class DeviceManager: Sendable {
         if isLast { self.logger.info("device plugin disconnected", metadata: ["resource": "\(name)"]) }
     }
 
-    /// Of each resource, how many there are and how many of them are to be had.
+    /// The capacity and allocatable device count of each resource.
     var amounts: [String: (capacity: Int, allocatable: Int)] { self.state.withLock { $0.ledger.amounts } }
 
     // MARK: Giving out
 
-    /// From where a container can have its devices, for each resource of which that is known.
+    /// Returns the topology hints for each of a container's device resources that has NUMA information.
     func hints(for pod: CoreV1.Pod, _ container: CoreV1.Container, nodes: [Int]) -> [[TopologyHint]] {
         let holder = DeviceLedger.Holder(uid: pod.metadata.uid, container: container.name)
         return self.state.withLock { state in
@@ -157,7 +157,7 @@ final class DeviceManager: Sendable {
         self.state.withLock { !$0.ledger.requests(of: container).isEmpty }
     }
 
-    /// Gives a container what it asks for; what it has, it keeps.
+    /// Allocates the devices that a container requests. An existing allocation is kept.
     func allocate(to container: CoreV1.Container, of pod: CoreV1.Pod, from nodes: NUMAMask?) async throws {
         for (name, count) in self.state.withLock({ $0.ledger.requests(of: container) }) {
             try await self.allocate(name, count, to: container.name, of: pod, from: nodes)
@@ -187,7 +187,7 @@ final class DeviceManager: Sendable {
                 count: count
             )
         }
-        // Meanwhile somebody else may have got some of them.
+        // The offer is computed again, because another container may have taken some of the devices meanwhile.
         let devices = try self.state.withLock { state -> Set<String> in
             guard let offer = try state.ledger.offer(name, count, to: holder, of: pod, from: nodes) else { return [] }
             let chosen = DeviceLedger.choose(offer, preferred: preferred)
@@ -222,7 +222,7 @@ final class DeviceManager: Sendable {
         return access
     }
 
-    /// Takes back what a pod had; one that had nothing is no error.
+    /// Frees a pod's devices. A pod without devices is not an error.
     func release(uid: String) async {
         if self.state.withLock({ $0.ledger.release(uid: uid) }) { await self.save() }
     }
@@ -234,7 +234,7 @@ final class DeviceManager: Sendable {
         let path = "\(self.directory)/\(Self.checkpointName)"
         do {
             try await FileThreads.run {
-                // The newest state wins, whoever comes to write it.
+                // The file is written under the lock, so that the newest state wins whichever task writes it.
                 try self.state.withLock { state in
                     let json = DeviceCheckpoint(state.ledger).json(state.ledger)
                     try Files.replace(path, with: json.encoded, durable: false)

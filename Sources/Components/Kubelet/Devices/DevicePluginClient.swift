@@ -22,7 +22,7 @@ struct DevicePluginClient: Sendable {
         return try await self.rpc.call(method, DevicePluginAPI.Empty(), timeout: Self.timeout)
     }
 
-    /// The plugin's devices, again whenever they change.
+    /// Streams the plugin's device list, which is sent again whenever it changes.
     func devices() -> RPCReader<DevicePluginAPI.ListAndWatchResponse> {
         self.rpc.serverStream(DevicePluginAPI.DevicePluginService.listAndWatch, DevicePluginAPI.Empty())
     }
@@ -61,7 +61,7 @@ struct DevicePluginClient: Sendable {
         return first
     }
 
-    /// Tells of a container that is about to start.
+    /// Tells the plugin that a container with these devices is about to start.
     func preStart(_ devices: Set<String>) async throws {
         _ = try await self.rpc.call(
             DevicePluginAPI.DevicePluginService.preStartContainer,

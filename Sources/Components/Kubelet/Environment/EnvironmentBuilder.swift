@@ -7,8 +7,8 @@ struct EnvironmentBuilder {
     let fields: PodFields
     let references: ReferencedObjects
 
-    /// The variables in order, later ones of a name in the place of earlier ones.
-    /// - Throws: `StartFailure` of stage `config` when something that is not optional is missing, or when the
+    /// Returns the variables in order. A later variable replaces an earlier one of the same name.
+    /// - Throws: `StartFailure` of stage `config` when a reference that is not optional is missing, or when the
     ///   environment is too large.
     func build(_ container: CoreV1.Container) throws(StartFailure) -> Variables {
         let services = ServiceVariables.make(
@@ -66,12 +66,12 @@ struct EnvironmentBuilder {
         return []
     }
 
-    /// In order of their names, without those that no environment can hold.
+    /// Returns the pairs sorted by name, without those whose names are not valid in an environment.
     private static func usable(_ pairs: [String: String]) -> [(String, String)] {
         pairs.keys.filter { !$0.isEmpty && !$0.contains("=") }.sorted().map { ($0, pairs[$0] ?? "") }
     }
 
-    /// Nil for something optional that is not there.
+    /// Returns a variable's value; nil if an optional reference is missing.
     private func value(
         of source: CoreV1.EnvVarSource,
         in container: CoreV1.Container

@@ -7,7 +7,7 @@ struct PodFields: Sendable {
     /// The pod's addresses; empty before its sandbox runs.
     let podIPs: [String]
 
-    /// The value of a field; nil for a path that is none.
+    /// Returns the value of a field; nil for an unsupported path.
     func field(_ path: String) -> String? {
         let metadata = self.pod.metadata
         switch path {
@@ -73,7 +73,7 @@ struct PodFields: Sendable {
         return result + "\""
     }
 
-    /// The amount of a resource that a container asked for, in units of the divisor; nil for a resource that is none.
+    /// Returns a container's request or limit, in units of the divisor; nil for an unsupported resource.
     func resource(_ selector: CoreV1.ResourceFieldSelector, in container: CoreV1.Container) -> String? {
         selector.amount(in: container, unlimited: self.capacity)
     }

@@ -8,11 +8,11 @@ struct ReferencedObjects: Hashable, Sendable {
         var secrets: Set<String> = []
     }
 
-    /// By name; all of the pod's namespace.
+    /// The ConfigMaps by name. They are all in the pod's namespace.
     var configMaps: [String: CoreV1.ConfigMap] = [:]
-    /// By name; all of the pod's namespace.
+    /// The Secrets by name. They are all in the pod's namespace.
     var secrets: [String: CoreV1.Secret] = [:]
-    /// Of all namespaces.
+    /// The Services of all namespaces.
     var services: [CoreV1.Service] = []
 
     /// The objects referenced by a container's environment.

@@ -2,7 +2,7 @@ internal import KubernetesAPI
 
 /// The variables that tell a container where the services are.
 enum ServiceVariables {
-    /// Of the services of a pod's namespace and, always, of the API server.
+    /// Returns the variables for the `kubernetes` Service and, with service links, for the Services in `namespace`.
     static func make(
         _ services: [CoreV1.Service],
         namespace: String,

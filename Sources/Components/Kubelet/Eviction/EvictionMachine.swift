@@ -1,10 +1,11 @@
 internal import Core
 internal import KubernetesAPI
 
-/// Decides when the node is under pressure and when pods must go for it. Pure: usage and the time go in.
+/// Decides when the node is under pressure and when pods must be evicted. Pure: its inputs are usage and the time.
 ///
-/// Transitions of a threshold: unmet → met (its condition holds) → met for its grace (pods go) → unmet, once as much
-/// beyond it is free as is to be won back. A condition stays for the transition period, lest it flap.
+/// Transitions of a threshold: unmet → met (its node condition is set) → met for its grace period (pods are evicted) →
+/// unmet, once the minimum reclaim beyond the threshold is free. A condition stays set for the transition period, so
+/// that it does not flap.
 struct EvictionMachine: Sendable {
     /// A threshold that has been met long enough.
     struct Shortage: Hashable, Sendable {
@@ -29,7 +30,7 @@ struct EvictionMachine: Sendable {
 
     private let thresholds: [EvictionThreshold]
     private let transitionPeriod: Duration
-    /// Since when the thresholds that are met have been.
+    /// The time since which each threshold has been met.
     private var metSince: [EvictionThreshold: Instant] = [:]
     private var pressureSeenAt: [NodePressure: Instant] = [:]
 
@@ -41,13 +42,14 @@ struct EvictionMachine: Sendable {
     /// The pressure conditions that the node should report.
     private(set) var pressures: Set<NodePressure> = []
 
-    /// Takes in what there is.
-    /// - Returns: what is to be won back first, memory before anything else; nil when there is enough of everything.
+    /// Updates the state from the node's current usage.
+    /// - Returns: the shortage to relieve first (hard thresholds before soft ones, then memory before other resources);
+    ///   nil if there is none.
     mutating func observe(_ usage: NodeUsage, now: Instant) -> Shortage? {
         var shortages: [Shortage] = []
         for threshold in self.thresholds {
             guard let reading = usage.readings[threshold.signal] else { continue }
-            // One that was met stays met until there is as much more as is to be won back.
+            // A threshold that was met stays met until the minimum reclaim is free as well.
             guard threshold.isMet(by: reading, withReclaim: self.metSince[threshold] != nil) else {
                 self.metSince[threshold] = nil
                 continue

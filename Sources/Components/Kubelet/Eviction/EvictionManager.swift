@@ -6,10 +6,10 @@ internal import Logging
 internal import Synchronization
 internal import Wire
 
-/// Keeps the node from running out of memory, disk, inodes and processes: tells what it is short of, wins back what
-/// nobody needs, and evicts pods one after the other.
+/// Keeps the node from running out of memory, disk, inodes and PIDs: reports pressure conditions, reclaims unused
+/// containers and images, and evicts pods one at a time.
 ///
-/// State: belongs to `run`; what others read lies in `pressure`.
+/// State: belongs to `run`; other parts read only `pressure`.
 struct EvictionManager: Sendable {
     let context: KubeletContext
     let pressure: NodePressureBoard
@@ -24,9 +24,9 @@ struct EvictionManager: Sendable {
     /// The state carried from one eviction check to the next.
     struct State {
         var machine: EvictionMachine
-        /// The pod that went last, and how long the next one waits for it.
+        /// The pod that was evicted last, and the time until which the next eviction waits for it.
         var leaving: (uid: String, until: Instant)?
-        /// The mount point of the runtime's images, once it has told.
+        /// The mount point of the image file system, once the runtime has reported it.
         var imageFS: String?
     }
 
@@ -39,7 +39,7 @@ struct EvictionManager: Sendable {
         }
     }
 
-    /// The state before the first look.
+    /// Returns the state before the first check.
     func begin() -> State {
         let configuration = self.context.configuration
         return State(
@@ -50,7 +50,7 @@ struct EvictionManager: Sendable {
         )
     }
 
-    /// Looks once, and evicts at most one pod for the node's sake.
+    /// Runs one check, and evicts at most one pod for node pressure.
     func look(_ state: inout State) async {
         if state.imageFS == nil { state.imageFS = await self.images.mountPoint() }
         let usage = await self.nodeUsage(imageFS: state.imageFS)
@@ -80,8 +80,8 @@ struct EvictionManager: Sendable {
 
     // MARK: Shortage
 
-    /// Wins something back.
-    /// - Returns: the uid of the pod that had to go for it; nil when none had to, or none could.
+    /// Reclaims the resource that is short.
+    /// - Returns: the UID of the evicted pod; nil if no eviction was needed or possible.
     private func relieve(_ shortage: EvictionMachine.Shortage) async -> String? {
         let resource = shortage.resource
         self.announce("Attempting to reclaim \(resource)")
@@ -116,7 +116,7 @@ struct EvictionManager: Sendable {
         return uid
     }
 
-    /// A second, for zero would mean the pod's own.
+    /// The grace period of an immediate eviction. It is one second, because zero would mean the pod's own.
     private static let immediateGrace = Duration.seconds(1)
 
     private func evict(_ pod: CoreV1.Pod, _ message: String, grace: Duration) {
@@ -134,8 +134,8 @@ struct EvictionManager: Sendable {
 
     // MARK: Limits
 
-    /// Evicts the pods that have outgrown their own limits on the node's disk.
-    /// - Returns: whether there were any.
+    /// Evicts the pods that exceed their own local storage limits.
+    /// - Returns: whether any pod was evicted.
     private func evictBeyondLimits() async -> Bool {
         let limited = self.pods.pods.filter { pod in
             StorageLimits.areSet(in: pod.spec) && !EvictionRanking.isCritical(pod)

@@ -1,7 +1,7 @@
 internal import KubernetesAPI
 internal import Wire
 
-/// The words for a pod that the node had to give up. They end in a space, as Kubernetes' do.
+/// The status messages of evicted pods. They end in a space, as Kubernetes' do.
 enum EvictionMessage {
     /// The message for a running pod evicted under node pressure.
     static func shortage(_ shortage: EvictionMachine.Shortage, pod: CoreV1.Pod, usage: PodUsage) -> String {

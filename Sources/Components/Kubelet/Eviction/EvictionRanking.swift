@@ -1,13 +1,13 @@
 internal import KubernetesAPI
 internal import Wire
 
-/// Orders pods by who goes first when the node runs out of something. Pure.
+/// Ranks pods for eviction when the node runs short of a resource. Pure.
 struct EvictionRanking {
     let resource: String
     let usage: [String: PodUsage]
 
-    /// The pods that may be evicted, the first to go first: those that use more than they requested, then the ones of
-    /// low priority, then those that use most beyond their requests.
+    /// Returns the evictable pods in eviction order. Pods that exceed their requests come first; ties are broken by
+    /// lower priority, then by greater usage above requests.
     func ranked(_ pods: [CoreV1.Pod]) -> [CoreV1.Pod] {
         let judged = pods.filter { !Self.isCritical($0) && !Self.isOver($0) }.map { pod in
             (pod: pod, key: self.key(of: pod))
@@ -18,7 +18,7 @@ struct EvictionRanking {
         }.map(\.pod)
     }
 
-    /// A pod that the node keeps whatever it uses: static ones, and those of system priority.
+    /// True for a pod that is never evicted: a static pod, a mirror pod, or a pod of system priority.
     static func isCritical(_ pod: CoreV1.Pod) -> Bool {
         StaticPod.isStatic(pod) || pod.isMirror || (pod.spec.priority ?? 0) >= Self.systemPriority
     }
@@ -29,7 +29,7 @@ struct EvictionRanking {
         ["Succeeded", "Failed"].contains(pod.status.phase) || pod.metadata.deletionTimestamp != nil
     }
 
-    /// Compared in the order of its parts; smaller goes first.
+    /// A pod's sort key. Its fields are compared in order, and the pod with the smaller key is evicted first.
     private struct Key: Hashable, Comparable {
         var isWithinRequests: Bool
         var priority: Int32

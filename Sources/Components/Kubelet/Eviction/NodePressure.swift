@@ -20,7 +20,7 @@ enum NodePressure: String, Hashable, Sendable, CaseIterable, Comparable {
 }
 
 extension EvictionSignal {
-    /// The condition of a node that runs out of it.
+    /// The node condition that is set when a threshold of this signal is met.
     var pressure: NodePressure {
         switch self {
         case .memoryAvailable: .memory

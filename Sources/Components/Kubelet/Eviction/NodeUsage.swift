@@ -3,7 +3,7 @@ struct NodeUsage: Hashable, Sendable {
     struct Reading: Hashable, Sendable {
         /// Free units: bytes, inodes or processes.
         var available: Int64
-        /// All units.
+        /// The total number of units.
         var capacity: Int64
     }
 

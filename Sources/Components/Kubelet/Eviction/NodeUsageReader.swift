@@ -1,7 +1,7 @@
 internal import Glibc
 internal import Linux
 
-/// Reads what there is on the node, and how much of it is free. Blocking.
+/// Reads the capacity and free amount of the node's memory, disks and PIDs. Blocking.
 struct NodeUsageReader: Sendable {
     let system: any SystemCalls
     /// A directory on the file system of pods' volumes and logs.
@@ -34,8 +34,8 @@ struct NodeUsageReader: Sendable {
         )
     }
 
-    /// Memory that is not in the working set, from proc_meminfo(5): free, or cached and not used of late. It is what
-    /// the root control group's usage without its inactive files leaves of the whole.
+    /// Returns the memory outside the working set, from proc_meminfo(5): free memory plus the inactive file cache. This
+    /// equals the capacity minus the root cgroup's usage without its inactive files.
     static func memory(_ text: String) -> NodeUsage.Reading? {
         let kibibytes = Self.memoryFields(text)
         guard let total = kibibytes["MemTotal"], let free = kibibytes["MemFree"] else { return nil }
@@ -43,7 +43,7 @@ struct NodeUsageReader: Sendable {
         return NodeUsage.Reading(available: available * 1024, capacity: total * 1024)
     }
 
-    /// Memory that holds anything at all, in bytes.
+    /// Returns the memory that is not free, including caches, in bytes.
     static func usedMemory(_ text: String) -> Int64? {
         let kibibytes = Self.memoryFields(text)
         guard let total = kibibytes["MemTotal"], let free = kibibytes["MemFree"] else { return nil }

@@ -1,18 +1,18 @@
 /// The kubelet's own decision to end a pod, or not to let it begin: it becomes Failed.
 struct PodEnd: Hashable, Sendable {
-    /// Of pods that go for the node's sake, or for their own excess.
+    /// The reason for pods that are evicted for node pressure or for exceeding their own limits.
     static let evicted = "Evicted"
 
     let reason: String
     let message: String
     /// The maximum termination grace period of its containers.
     let grace: Duration
-    /// A pod that ran and was disrupted says so in a condition, for the controllers that replace it.
+    /// True if the pod gets a `DisruptionTarget` condition, for the controllers that replace it.
     let isDisruption: Bool
-    /// The pod was not let in.
+    /// True if the pod was rejected at admission.
     var isRejection = false
 
-    /// A pod is not let in.
+    /// Returns the end of a pod that is rejected at admission.
     static func rejection(_ reason: String, _ message: String) -> PodEnd {
         let message = "Pod was rejected: \(message)"
         return PodEnd(reason: reason, message: message, grace: .zero, isDisruption: false, isRejection: true)

@@ -4,12 +4,12 @@ struct PodUsage: Hashable, Sendable {
     struct Container: Hashable, Sendable {
         var name: String
         var memoryBytes: Int64
-        /// Its writable layer.
+        /// The size of the container's writable layer.
         var diskBytes: Int64
     }
 
     var containers: [Container] = []
-    /// Its emptyDir volumes on the disk, by their names.
+    /// The sizes of the pod's disk-backed emptyDir volumes, by name.
     var emptyDirBytes: [String: Int64] = [:]
     var logBytes: Int64 = 0
     var inodes: Int64 = 0

@@ -1,7 +1,7 @@
 internal import KubernetesAPI
 internal import Wire
 
-/// The limits a pod has set itself on the node's disk. Pure.
+/// The limits that a pod sets on its own local storage. Pure.
 enum StorageLimits {
     private static let resource = "ephemeral-storage"
 

@@ -2,7 +2,7 @@ internal import Core
 internal import KubernetesAPI
 internal import Wire
 
-/// Runs the hooks of a container's life.
+/// Runs a container's lifecycle hooks.
 struct HookRunner {
     let context: KubeletContext
     let podIPs: [String]
@@ -26,11 +26,11 @@ struct HookRunner {
             try? await self.context.clock.sleep(for: timeout.map { min($0, duration) } ?? duration)
             return .success(())
         }
-        // A TCP connection, which the API allows, never was a hook.
+        // The API allows a `tcpSocket` handler, but it was never supported as a hook.
         return .failure(OperationError("invalid handler"))
     }
 
-    /// The status does not matter, only that there is one.
+    /// Runs an HTTP hook. Any response counts as success, whatever its status code.
     private func get(
         _ action: CoreV1.HTTPGetAction,
         from target: ProbeTarget,

@@ -1,13 +1,13 @@
 internal import Core
 
-/// Decides which images may go when their disk fills up. Pure: it learns of images and their use as it is told, and
-/// remembers when it first saw and last saw them used.
+/// Decides which images to remove when their disk fills up. Pure: it is told about images and their use, and remembers
+/// when each image was first seen and last used.
 struct ImageCollection: Sendable {
     /// An image of the runtime.
     struct Image: Hashable, Sendable {
         var id: String
         var sizeBytes: UInt64
-        /// Some images the runtime itself needs.
+        /// True if the runtime itself needs the image.
         var isPinned = false
     }
 
@@ -18,7 +18,7 @@ struct ImageCollection: Sendable {
 
     private var tracks: [String: Track] = [:]
 
-    /// Takes in which images there are, and the ids of those that containers use.
+    /// Records the current images, and the IDs of those that containers use.
     mutating func observe(_ images: [Image], used: Set<String>, now: Instant) {
         let ids = Set(images.map(\.id))
         self.tracks = self.tracks.filter { ids.contains($0.key) }
@@ -29,8 +29,8 @@ struct ImageCollection: Sendable {
         }
     }
 
-    /// The images to remove to free so many bytes, the longest unused first; fewer when no more may go. Those known for
-    /// less than `ageMin` stay: somebody is about to use them.
+    /// Returns the images to remove in order to free `bytesToFree`, least recently used first; fewer if no more can be
+    /// removed. Images first seen less than `ageMin` ago are kept, because a container may be about to use them.
     func victims(
         of images: [Image],
         used: Set<String>,

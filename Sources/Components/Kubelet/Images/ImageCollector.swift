@@ -5,7 +5,7 @@ internal import Logging
 internal import Synchronization
 internal import Wire
 
-/// Removes images that no container uses once their disk is fuller than a threshold, until it is emptier than another.
+/// Removes unused images when disk usage reaches the high threshold, until it is down to the low threshold.
 ///
 /// State: `Mutex`.
 final class ImageCollector: Sendable {
@@ -32,7 +32,7 @@ final class ImageCollector: Sendable {
         return path.flatMap { $0.isEmpty ? nil : $0 }
     }
 
-    /// Removes what nobody uses, however young, as when the node is short of disk.
+    /// Removes all unused images regardless of their age, as is needed under disk pressure.
     func removeAllUnused() async {
         await self.remove(bytesToFree: .max, ageMin: .zero)
     }
@@ -53,7 +53,7 @@ final class ImageCollector: Sendable {
         await self.remove(bytesToFree: used - min(wanted, used), ageMin: configuration.imageAgeMin)
     }
 
-    /// Looks at the images and their use, and removes as many as are to go.
+    /// Records the current images and their use, and removes unused ones to free `bytesToFree`.
     private func remove(bytesToFree: UInt64, ageMin: Duration) async {
         guard let images = try? await self.context.cri.listImages(),
             let containers = try? await self.context.cri.listContainers()

@@ -1,7 +1,7 @@
 internal import Glibc
 internal import Linux
 
-/// A log file that is read from some place on. Blocking.
+/// A container log file that is open for reading. Blocking.
 final class ContainerLogFile: Sendable {
     let path: String
     private let file: Descriptor
@@ -12,7 +12,7 @@ final class ContainerLogFile: Sendable {
         self.file = try Descriptor(path: path, .readOnly)
     }
 
-    /// Goes to where the last `lines` begin.
+    /// Seeks to the start of the last `lines` lines.
     func seekToTail(lines: Int) {
         let size = lseek(self.file.number, 0, SEEK_END)
         guard size > 0, lines > 0 else { return }
@@ -37,7 +37,7 @@ final class ContainerLogFile: Sendable {
         lseek(self.file.number, 0, SEEK_SET)
     }
 
-    /// The next bytes; empty at the end as it is now.
+    /// Returns the next bytes; empty at the current end of the file.
     func read() throws(SyscallError) -> [UInt8] {
         var failure: SyscallError?
         let bytes = [UInt8](unsafeUninitializedCapacity: Self.chunkBytes) { buffer, count in

@@ -3,7 +3,7 @@ internal import Glibc
 internal import KubernetesAPI
 internal import Linux
 
-/// The files of rotated logs: `0.log` is written, `0.log.20261121-093000` was set aside. Blocking.
+/// The file operations of log rotation: `0.log` is the current log, `0.log.20261121-093000` a rotated one. Blocking.
 enum ContainerLogRotation {
     /// The current log files that are larger than `limit`.
     static func largeFiles(below root: String, limit: Int64) -> Set<String> {
@@ -20,7 +20,7 @@ enum ContainerLogRotation {
         return large
     }
 
-    /// Removes a log with what was set aside of it.
+    /// Removes a log and its rotated files.
     static func removeAll(_ path: String) throws(SyscallError) {
         let directory = Files.parent(path)
         let name = path.dropFirst(directory.count + 1)
@@ -29,12 +29,12 @@ enum ContainerLogRotation {
         }
     }
 
-    /// Moves a log aside and removes the oldest of those set aside before; returns where it went.
+    /// Rotates a log and removes the oldest rotated files; returns the log's new path.
     static func setAside(_ path: String, filesMax: Int, now: Instant) throws(SyscallError) -> String {
         let directory = Files.parent(path)
         let name = String(path.dropFirst(directory.count + 1))
         let old = try Files.names(in: directory).filter { $0.hasPrefix("\(name).") }
-        // The one that is written and the one that is now set aside count as well.
+        // The current log and the file that is being rotated also count toward `filesMax`.
         for surplus in old.dropLast(max(0, filesMax - 2)) { try Files.remove("\(directory)/\(surplus)") }
         let time = TimeText.encode(seconds: now.secondsSinceEpoch).filter(\.isNumber)
         let aside = "\(path).\(time.prefix(8))-\(time.dropFirst(8))"

@@ -20,7 +20,7 @@ struct LogLineFilter {
     /// True if `limitBytes` has been reached.
     var isFull: Bool { self.bytesLeft == 0 }
 
-    /// Takes bytes of the file; returns what the reader gets.
+    /// Consumes bytes of the log file, and returns the output for the client.
     mutating func feed(_ bytes: some Sequence<UInt8>) -> [UInt8] {
         self.rest.append(contentsOf: bytes)
         var result: [UInt8] = []

@@ -6,17 +6,17 @@ struct LogOptions: Hashable, Sendable {
     var follow = false
     var previous = false
     var timestamps = false
-    /// The last so many lines; nil for all.
+    /// The number of lines to show from the end; nil for all.
     var tailLines: Int?
-    /// Nothing before this moment.
+    /// The time of the earliest entry to show.
     var since: Instant?
-    /// No more bytes than this.
+    /// The maximum number of bytes to return.
     var limitBytes: Int?
 
     init() {}
 
-    /// Reads a query.
-    /// - Throws: `OperationError` for a value that makes no sense.
+    /// Parses a request's query.
+    /// - Throws: `OperationError` for an invalid value.
     init(query: [String: String], now: Instant) throws(OperationError) {
         self.follow = Self.isTrue(query["follow"])
         self.previous = Self.isTrue(query["previous"])
@@ -34,7 +34,7 @@ struct LogOptions: Hashable, Sendable {
         }
     }
 
-    /// As all of Kubernetes reads a flag: given and neither `false`, in whatever case, nor `0`.
+    /// Parses a boolean parameter as Kubernetes does: true if it is present and neither `false` (in any case) nor `0`.
     private static func isTrue(_ text: String?) -> Bool {
         text.map { $0 != "0" && $0.lowercased() != "false" } ?? false
     }

@@ -1,7 +1,7 @@
 internal import Core
 internal import Linux
 
-/// Reads a container's log and, if asked to, goes on as it grows, across rotations, until the container has ended.
+/// Reads a container's log. With `follow`, it keeps reading across rotations until the container has ended.
 struct LogReader {
     let options: LogOptions
     let clock: any WallClock
@@ -20,7 +20,7 @@ struct LogReader {
             if lines == 0, !self.options.follow { return }
         }
         while !Task.isCancelled, !filter.isFull {
-            // Asked before the read, so that what was written last is not missed.
+            // This is checked before the read, so that the container's last output is not missed.
             let mayGrow = self.options.follow && self.isRunning()
             let current = file
             let bytes = try await FileThreads.run { try current.read() }
@@ -30,7 +30,7 @@ struct LogReader {
                 continue
             }
             if self.options.follow, file.isReplaced {
-                // The old file is read to its end, so the new one begins at its own.
+                // The old file has been read to its end, so the new one is read from its start.
                 file = try await FileThreads.run { try ContainerLogFile(path: path) }
                 continue
             }

@@ -3,8 +3,7 @@ internal import Linux
 internal import Logging
 internal import Wire
 
-/// Keeps the logs of running containers small: a file that has grown too large is set aside, and the oldest of those
-/// is removed.
+/// Rotates the logs of running containers when they grow too large, and removes the oldest rotated files.
 struct LogRotator: Sendable {
     let context: KubeletContext
 
@@ -41,7 +40,7 @@ struct LogRotator: Sendable {
             do {
                 try await self.context.cri.reopenContainerLog(id)
             } catch {
-                // The container still writes to the file that was set aside: it goes back to its place.
+                // The container still writes to the rotated file, so the file is moved back.
                 try await FileThreads.run { try Files.rename(aside, to: path) }
                 throw error
             }

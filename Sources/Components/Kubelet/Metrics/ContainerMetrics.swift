@@ -2,9 +2,9 @@ internal import Core
 internal import KubernetesAPI
 internal import Wire
 
-/// `/metrics/cadvisor`: what the runtime measures of containers and pods, by cAdvisor's names.
+/// `/metrics/cadvisor`: the runtime's stats of containers and pods, under cAdvisor's metric names.
 struct ContainerMetrics {
-    /// One container, or a pod, whose container has no name.
+    /// The stats of one container, or of a pod (with an empty container name).
     private struct Reading {
         var labels: String
         var cpuNanoseconds: UInt64

@@ -2,7 +2,7 @@ internal import Synchronization
 
 /// The kubelet's metric counters since it started. State: `Mutex`.
 final class KubeletCounters: Sendable {
-    /// Runs of one probe of one container that ended in one way.
+    /// The labels of a probe counter: the container, the probe type and the result.
     struct Probe: Hashable, Sendable {
         var podUID: String
         var pod: String
@@ -12,10 +12,10 @@ final class KubeletCounters: Sendable {
         var result: String
     }
 
-    /// Requests to the kubelet's server of one kind.
+    /// The labels of a counter of requests to the kubelet's server.
     struct Request: Hashable, Sendable {
         var method: String
-        /// The first part of the path; others are too many to count.
+        /// The first path segment only, which keeps the number of series small.
         var path: String
         var isLongRunning: Bool
     }
@@ -35,7 +35,7 @@ final class KubeletCounters: Sendable {
 
     var probes: [Probe: Int] { self.state.withLock { $0.probes } }
 
-    /// A pod is gone: its probes are counted no longer.
+    /// Drops the probe counters of a pod that is gone.
     func forget(podUID: String) {
         self.state.withLock { state in state.probes = state.probes.filter { $0.key.podUID != podUID } }
     }

@@ -3,13 +3,13 @@ internal import KubernetesAPI
 internal import Linux
 internal import Wire
 
-/// `/metrics` and what is below it, by Kubernetes' names, in Prometheus' text form.
+/// `/metrics` and the paths below it, with Kubernetes' metric names, in the Prometheus text format.
 struct KubeletMetrics {
     let context: KubeletContext
     let provider: StatsProvider
     let pods: PodManager
 
-    /// The metrics of a path below `/metrics`; nil for one that there is not.
+    /// Returns the metrics for a path below `/metrics`; nil for an unknown path.
     func text(_ path: ArraySlice<String>) async -> String? {
         switch path {
         case []: await self.own()
@@ -99,7 +99,7 @@ struct KubeletMetrics {
 }
 
 extension KubeletMetrics {
-    /// `kubelet_volume_stats_…`: how full the volumes of claims are.
+    /// `kubelet_volume_stats_…`: the usage of the volumes of PVCs.
     private struct VolumeMetrics {
         let provider: StatsProvider
         let pods: PodManager
@@ -119,7 +119,7 @@ extension KubeletMetrics {
             }
         }
 
-        /// A claim that several pods use counts once.
+        /// Returns the usage of each PVC. A PVC that several pods use is reported once.
         private func usages() async -> [(labels: String, usage: FileSystemUsage)] {
             var usages: [String: FileSystemUsage] = [:]
             for pod in self.pods.pods {

@@ -3,7 +3,7 @@ internal import KubernetesAPI
 internal import Linux
 internal import Wire
 
-/// `/metrics/resource`: what pods, containers and the node use of processors and memory.
+/// `/metrics/resource`: the CPU and memory usage of pods, containers and the node.
 struct ResourceMetrics {
     let context: KubeletContext
 

@@ -6,7 +6,7 @@ internal import Linux
 struct MachineFacts: Hashable, Sendable {
     var cpuCores: Int64 = 1
     var memoryBytes: Int64 = 0
-    /// Processes and threads that the kernel can have at a time; 0 when it does not say.
+    /// The kernel's limit on processes and threads; 0 if it is unknown.
     var processesMax: Int64 = 0
     var machineID = ""
     var systemUUID = ""
@@ -17,7 +17,7 @@ struct MachineFacts: Hashable, Sendable {
     /// Memory set aside for pages of each size, in bytes, by the size as resources name it: `2Mi`.
     var hugePagesBytes: [String: Int64] = [:]
 
-    /// Reads them. Blocking.
+    /// Reads the facts of this machine. Blocking.
     static func read() -> MachineFacts {
         var facts = MachineFacts()
         facts.cpuCores = Int64(max(1, sysconf(Int32(_SC_NPROCESSORS_ONLN))))

@@ -5,7 +5,7 @@ extension CoreV1.Node {
     /// The annotation that tells a cloud controller manager the kubelet's `--node-ip`.
     static let providedIPAnnotation = "alpha.kubernetes.io/provided-node-ip"
 
-    /// Prepares a new node for a cloud controller manager: no pod is scheduled before that has initialized it.
+    /// Taints a new node, so that no pod is scheduled until a cloud controller manager has initialized it.
     /// - Parameter providedIPs: addresses that the provider must confirm, separated by commas.
     package mutating func awaitCloudProvider(providedIPs: String?) {
         let key = "node.cloudprovider.kubernetes.io/uninitialized"

@@ -5,7 +5,7 @@ internal import Logging
 internal import Synchronization
 internal import Wire
 
-/// Renews the node's lease: the sign that its kubelet lives. Whoever deletes or takes it, it is made the node's again.
+/// Renews the node's Lease, the kubelet's heartbeat. If the Lease is deleted or taken over, it is restored.
 ///
 /// State: `Mutex`; one task renews.
 final class NodeLease: Sendable {
@@ -34,7 +34,7 @@ final class NodeLease: Sendable {
         self.logger = logger
     }
 
-    /// The lease shows nobody that the kubelet lives: its namespace may be gone. The node's status must do so.
+    /// True if renewals keep failing, perhaps because the namespace is gone. The node status is then the heartbeat.
     var isLost: Bool { self.state.withLock { $0.failures } > Self.failuresMax }
 
     /// Renews until cancelled.
@@ -45,8 +45,8 @@ final class NodeLease: Sendable {
         }
     }
 
-    /// Renews once.
-    /// - Returns: how long to wait before the next time. What failed is tried again soon: the node's life hangs on it.
+    /// Renews the Lease once.
+    /// - Returns: the time until the next renewal. A failure is retried soon, because the node's health depends on it.
     func renew() async -> Duration {
         do {
             let lease = try await self.write(self.state.withLock { $0.known })
@@ -84,7 +84,7 @@ final class NodeLease: Sendable {
         return lease
     }
 
-    /// The node, so that the lease goes with it.
+    /// Returns an owner reference to the Node, so that the Lease is deleted with it.
     private func owner() async throws -> MetaV1.OwnerReference {
         let node: CoreV1.Node = try await self.client.get(name: self.nodeName)
         return MetaV1.OwnerReference {

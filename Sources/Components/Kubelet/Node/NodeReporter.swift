@@ -26,8 +26,8 @@ struct NodeReporter: Sendable {
 
     private var configuration: Kubelet.Configuration { self.context.configuration }
 
-    /// Makes the node's object, or takes the one there is; where it is not to make one, waits for it. Tries until it
-    /// succeeds or the task is cancelled.
+    /// Creates the Node or adopts the existing one; if registration is off, waits for the Node to appear. Retries until
+    /// it succeeds or the task is cancelled.
     func register() async {
         var delay = Duration.milliseconds(100)
         while !Task.isCancelled {
@@ -48,7 +48,6 @@ struct NodeReporter: Sendable {
         // After a write or a failure the cache may lag, so the next check asks the API server.
         var trustsCache = false
         while !Task.isCancelled {
-            // Changes are noticed sooner while the runtime is not ready: pods wait for it.
             await self.statusWakeup.wait(orTickEvery: Self.checkInterval, on: self.context.clock)
             guard !Task.isCancelled else { return }
             do {

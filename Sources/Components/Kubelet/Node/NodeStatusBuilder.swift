@@ -2,9 +2,9 @@ internal import Core
 internal import KubernetesAPI
 internal import Wire
 
-/// Computes what the node says of itself. Pure.
+/// Computes the Node's metadata and status. Pure.
 struct NodeStatusBuilder {
-    /// The version of Kubernetes that this kubelet keeps to.
+    /// The Kubernetes version that this kubelet implements.
     static let version = ProductVersion.kubernetes
     private static let imagesMax = 50
 
@@ -17,7 +17,7 @@ struct NodeStatusBuilder {
     let runtimeProblem: String?
     var isShuttingDown = false
     let runtimeVersion: String
-    /// The runtime's handlers, and what each can do; nil while it does not say.
+    /// The runtime's handlers and their features; nil while the runtime's status is unavailable.
     var handlers: [CRI.RuntimeHandler]?
     let images: [CRI.Image]
     let port: Int
@@ -41,7 +41,7 @@ struct NodeStatusBuilder {
     /// The attach-detach controller attaches volumes, not the kubelet.
     private static let annotations = ["volumes.kubernetes.io/controller-managed-attach-detach": "true"]
 
-    /// The addresses that a cloud provider must confirm; nil if it has the choice, or there is none.
+    /// The addresses that a cloud provider must confirm; nil if they were only detected, or there is no provider.
     private var providedIPs: String? {
         let isBinding = self.configuration.hasCloudProvider && !self.configuration.areNodeIPsDetected
         return isBinding ? self.configuration.nodeIPs.joined(separator: ",") : nil
@@ -63,8 +63,8 @@ struct NodeStatusBuilder {
         ]
     }
 
-    /// The labels and annotations of a node that exists. What the kubelet finds out about the machine is always put
-    /// right, what it was told about it only when it registers; all else belongs to whoever changes it.
+    /// Returns the updated metadata of an existing Node. Labels detected from the machine are always corrected,
+    /// configured well-known labels only at registration. All other labels are left as they are.
     func metadata(after old: MetaV1.ObjectMeta, isRegistration: Bool) -> MetaV1.ObjectMeta {
         let own = self.labels.filter { label in
             isRegistration ? KubeletLabels.known.contains(label.key) : self.machineLabels[label.key] != nil
@@ -79,7 +79,7 @@ struct NodeStatusBuilder {
     /// The status, with the conditions' transitions as of `now`.
     func status(previous: CoreV1.NodeStatus, now: Instant) -> CoreV1.NodeStatus {
         var status = previous
-        // Resources that somebody else has announced stay.
+        // Extended resources that others have advertised are kept.
         let others = previous.capacity.filter { DeviceManager.isExtended($0.key) && self.devices[$0.key] == nil }
         status.capacity = others.merging(self.capacity) { _, own in own }
         status.allocatable = others.merging(self.allocatable) { _, own in own }
@@ -131,12 +131,12 @@ struct NodeStatusBuilder {
         ].merging(hugePages) { own, _ in own }
     }
 
-    /// 100 MiB of memory and a tenth of the disk are kept back: below that the node is under pressure. So is what is
-    /// reserved.
+    /// The capacity minus the reserved resources, and minus 100 MiB of memory and 10% of the disk, below which the node
+    /// is under pressure.
     private var allocatable: [String: Resource.Quantity] {
         var result = self.capacity
         let reserved = self.configuration.reserved
-        // Huge pages are nobody else's memory.
+        // Memory that is set aside for huge pages is not available as ordinary memory.
         let kept = (reserved["memory"]?.value ?? 0) + self.machine.hugePagesBytes.values.reduce(0, +)
         let memory = self.machine.memoryBytes / 1024 * 1024 - 100 << 20 - kept
         result["memory"] = Resource.Quantity(Quantity(max(0, memory), format: .binarySI))

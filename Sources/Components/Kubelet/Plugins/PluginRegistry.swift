@@ -5,14 +5,14 @@ internal import RPC
 internal import Transport
 internal import Wire
 
-/// Finds plugins by the sockets that they put into a directory, `plugins_registry`, and hands them on to whom they are
-/// for.
+/// Discovers plugins by their sockets in `plugins_registry`, and passes each to the handler for its type.
 struct PluginRegistry: Sendable {
     /// The registration handler for one plugin type.
     struct Handler: Sendable {
         /// `CSIPlugin` or `DevicePlugin`.
         var type: String
-        /// - Throws: an error whose text the plugin is told.
+        /// Registers a plugin.
+        /// - Throws: an error whose text is reported to the plugin.
         var add: @Sendable (_ plugin: PluginRegistration.PluginInfo, _ socket: String) async throws -> Void
         var remove: @Sendable (_ name: String) async -> Void
     }
@@ -28,7 +28,7 @@ struct PluginRegistry: Sendable {
     /// The retry interval for a plugin that failed to register.
     private static let retryInterval = Duration.seconds(10)
 
-    /// A socket that was asked who is behind it.
+    /// A socket whose plugin has been queried.
     private struct Known {
         var inode: UInt64
         var answer: Answer
@@ -36,7 +36,7 @@ struct PluginRegistry: Sendable {
 
     private enum Answer {
         case taken(type: String, name: String)
-        /// Nobody wants plugins of its kind.
+        /// No handler exists for the plugin's type.
         case unwanted
         /// Registration failed: a dependency, perhaps the API server, was unavailable.
         case failed(retryAt: Instant)
@@ -45,7 +45,7 @@ struct PluginRegistry: Sendable {
     }
 
     private struct Scan {
-        /// The sockets by their paths, with their inodes: a plugin that starts again makes a new one.
+        /// The inode of each socket, by path. A restarted plugin creates a socket with a new inode.
         var sockets: [String: UInt64] = [:]
         /// True if changes to all directories will be reported.
         var isWatched: Bool
@@ -93,7 +93,7 @@ struct PluginRegistry: Sendable {
             do {
                 known[path] = Known(inode: inode, answer: try await self.register(path))
             } catch {
-                // It is asked again: it may not be listening yet.
+                // The next scan tries again, because the plugin may not be listening yet.
                 self.logger.debug(
                     "failed to get plugin info",
                     metadata: [LogKey.path: "\(path)", LogKey.error: "\(error)"]
@@ -102,7 +102,7 @@ struct PluginRegistry: Sendable {
         }
     }
 
-    /// Asks who is behind a socket, hands it on, and tells it what came of that.
+    /// Queries the plugin behind a socket, passes it to its handler, and notifies it of the result.
     private func register(_ path: String) async throws -> Answer {
         let http = try HTTPClient(endpoint: .unix(path: path), logger: self.logger)
         let result: Result<Answer, any Error>

@@ -2,7 +2,7 @@ internal import Core
 
 /// A delay that doubles with every failure and is forgotten after a long time without one.
 struct BackOff: Hashable, Sendable {
-    /// Of the first failure.
+    /// The delay after the first failure.
     let initial: Duration
     let max: Duration
     /// The delay that now applies; zero before the first failure.
@@ -14,7 +14,7 @@ struct BackOff: Hashable, Sendable {
         self.max = max
     }
 
-    /// Ten seconds to five minutes: what restarts and image pulls are held back by.
+    /// The backoff of container restarts and image pulls: ten seconds to five minutes.
     static var kubernetes: BackOff { BackOff(initial: .seconds(10), max: .seconds(300)) }
 
     /// The end of the backoff after a failure at `failure`; nil if the retry is due at once.
@@ -23,7 +23,7 @@ struct BackOff: Hashable, Sendable {
         return failure + self.current
     }
 
-    /// Notes an attempt that follows a failure at `failure`: the next failure waits longer.
+    /// Records an attempt that follows a failure at `failure`, so that the next delay is longer.
     mutating func advance(failure: Instant, now: Instant) {
         if self.isForgotten(at: failure) { self.current = .zero }
         self.current = self.current == .zero ? self.initial : Swift.min(self.current * 2, self.max)

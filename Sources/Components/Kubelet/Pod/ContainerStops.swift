@@ -14,18 +14,18 @@ struct ContainerStops: Sendable {
     }
 
     private struct Stop {
-        /// The end of its grace period.
+        /// The end of the container's grace period.
         var deadline: Instant
-        /// Its preStop hook is through, or it has none.
+        /// True if the preStop hook has finished, or there is none.
         var isPrepared: Bool
-        /// The runtime was asked to end it.
+        /// True if the runtime was asked to stop the container.
         var isAsked = false
     }
 
-    /// The least time that a container has to end by itself.
+    /// The minimum grace period that a container gets to exit.
     private static let graceMin = Duration.seconds(2)
 
-    /// By container id.
+    /// The stops in progress, by container ID.
     private var stops: [String: Stop] = [:]
 
     /// The containers that are being stopped.
@@ -44,11 +44,12 @@ struct ContainerStops: Sendable {
         self.askRuntime(toStop: request.container, now: now, into: &actions)
     }
 
-    /// Stops all that is alive of a pod that terminates: every hook at once, and sidecars last while there is time.
+    /// Stops all live containers of a terminating pod. All preStop hooks run at once; sidecars are stopped last, unless
+    /// the grace period is over.
     mutating func stopAll(_ requests: [Request], of desired: DesiredPod, now: Instant, into actions: inout [PodAction])
     {
         let alive = requests.map(\.container)
-        // A container that ended by itself before its turn came is not asked any more.
+        // A container that exited by itself before its turn no longer needs to be stopped.
         self.stops = self.stops.filter { stop in stop.value.isAsked || alive.contains { $0.id == stop.key } }
         for request in requests { self.prepare(request, now: now, into: &actions) }
         let isOverdue = requests.allSatisfy { $0.deadline <= now }
@@ -57,7 +58,7 @@ struct ContainerStops: Sendable {
         }
     }
 
-    /// Asks the runtime for a container's end, unless its hook still has time.
+    /// Asks the runtime to stop a container, unless its preStop hook is still running within the grace period.
     mutating func askRuntime(toStop container: ObservedContainer, now: Instant, into actions: inout [PodAction]) {
         guard let stop = self.stops[container.id], !stop.isAsked, stop.isPrepared || stop.deadline <= now else {
             return
@@ -71,7 +72,7 @@ struct ContainerStops: Sendable {
 
     mutating func didStop(_ id: String) { self.stops[id] = nil }
 
-    /// Sidecars serve the others to their end, and each one those that started after it.
+    /// Returns the containers to stop next: first all that are not sidecars, then the sidecars in reverse start order.
     private static func nextToStop(among alive: [ObservedContainer], of desired: DesiredPod) -> [ObservedContainer] {
         let sidecars = desired.initContainers.filter(PodLifecycle.isSidecar).map(\.name)
         let served = alive.filter { !sidecars.contains($0.name) }
@@ -80,7 +81,7 @@ struct ContainerStops: Sendable {
         return alive.filter { $0.name == last }
     }
 
-    /// Announces a container's end and has its hook run, once; after that only a shorter grace period has an effect.
+    /// Records the Killing event and starts the preStop hook, once. Later calls can only shorten the grace period.
     private mutating func prepare(_ request: Request, now: Instant, into actions: inout [PodAction]) {
         let (container, deadline) = (request.container, request.deadline)
         if let earlier = self.stops[container.id] {

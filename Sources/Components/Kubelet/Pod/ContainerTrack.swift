@@ -12,12 +12,12 @@ struct ContainerTrack: Hashable, Sendable {
         case main
         /// Added to the running pod, started once and never again.
         case ephemeral
-        /// Only an image, which a volume shows.
+        /// A pseudo container that stands for the image of an image volume.
         case volume
     }
 
     var role: Role
-    /// Its place in the pod, as events name it.
+    /// The container's field path in the pod, for events.
     let fieldPath: String
     var image: ImagePull
     var crashBackOff = BackOff.kubernetes
@@ -25,7 +25,7 @@ struct ContainerTrack: Hashable, Sendable {
     var announcedCrash: String?
     /// The id of the container that the kubelet stopped in order to restart it, whatever its exit code.
     var stoppedForRestart: String?
-    /// Being created and started.
+    /// True while the container is being created and started.
     var isStarting = false
     /// The waiting reason of a failed start, until the next attempt has ended.
     var problem: WaitingReason?

@@ -10,7 +10,7 @@ struct DesiredPod: Sendable {
     let ephemeralContainers: [CoreV1.Container]
     let imageVolumes: [CoreV1.Container]
     let restartPolicy: String
-    /// The downward API values that its volumes are to show.
+    /// The downward API values that the pod's volumes should contain.
     let volumeTexts: [String?]
 
     init(_ pod: CoreV1.Pod, node: NodeFacts) {
@@ -36,7 +36,7 @@ struct DesiredPod: Sendable {
             ?? (self.ephemeralContainers + self.imageVolumes).first { $0.name == name }
     }
 
-    /// The images that the volumes of a container show.
+    /// Returns the pseudo containers of the image volumes that a container mounts.
     func imageVolumes(of container: CoreV1.Container) -> [CoreV1.Container] {
         guard !self.imageVolumes.isEmpty else { return [] }
         let names = Set(container.volumeMounts.map { CoreV1.PodSpec.imageName(ofVolume: $0.name) })

@@ -2,11 +2,12 @@ internal import Core
 internal import KubernetesAPI
 internal import Wire
 
-/// The image of one container or image volume: looked for, pulled as its pull policy says, and backed off.
+/// The state of one container's or image volume's image: its inspection, its pull according to the pull policy, and the
+/// backoff after a failure.
 struct ImagePull: Hashable, Sendable {
     private enum State: Hashable {
         case unknown
-        /// With the reason of the attempt before, which is shown until this one has ended.
+        /// `retrying` is the previous attempt's waiting reason, which is shown until this attempt has ended.
         case inspecting(retrying: WaitingReason?)
         case pulling(retrying: WaitingReason?)
         /// An inspection or a pull is under way for an image that is wanted no more.
@@ -22,13 +23,13 @@ struct ImagePull: Hashable, Sendable {
         var backOffShownAt: Instant?
     }
 
-    /// The look for an image that may have come by another way while its pull backs off.
+    /// The check whether the image has arrived by other means while its pull backs off.
     private enum Recheck: Hashable {
         case never, running
         case due(Instant)
     }
 
-    /// Only pulls back off: an image that is imported meanwhile is found within this time.
+    /// The interval of `Recheck`. Only pulls back off, so an image that is imported meanwhile is found this soon.
     private static let recheckInterval = Duration.seconds(10)
     private static let pullErrorShown = Duration.seconds(2)
 
@@ -43,7 +44,7 @@ struct ImagePull: Hashable, Sendable {
 
     var isInspecting: Bool { if case .inspecting = self.state { true } else { false } }
 
-    /// The waiting reason of a container whose image cannot be had.
+    /// The container's waiting reason if its image is unavailable.
     var problem: WaitingReason? {
         switch self.state {
         case .failed(let failure, _): failure.reason
@@ -58,7 +59,8 @@ struct ImagePull: Hashable, Sendable {
         return [failure.retryAt, failure.backOffShownAt, recheckAt]
     }
 
-    /// The reference to create the container from; nil while it is not there, with the next step asked for.
+    /// Returns the image reference to create the container from. If the image is not present yet, requests the next
+    /// step and returns nil.
     mutating func ensure(for container: CoreV1.Container, now: Instant, into actions: inout [PodAction]) -> String? {
         switch self.state {
         case .present(let reference): return reference
@@ -89,7 +91,7 @@ struct ImagePull: Hashable, Sendable {
             return self.state = .failed(failure, .due(now + Self.recheckInterval))
         case .inspecting, .failed(_, .running): break
         case .outdated: return self.forget()
-        // The question was asked before `forget`.
+        // The inspection was requested before `forget`, so its result is stale.
         case .unknown, .pulling, .present, .failed: return
         }
         switch result {
@@ -136,7 +138,7 @@ struct ImagePull: Hashable, Sendable {
         }
     }
 
-    /// Turns a failed pull into a back-off once it was to be seen for a moment.
+    /// Turns `ErrImagePull` into `ImagePullBackOff` after the error has been visible for a moment.
     mutating func showBackOff(for container: CoreV1.Container, now: Instant, into actions: inout [PodAction]) {
         guard case .failed(let failure, let recheck) = self.state, let due = failure.backOffShownAt, due <= now,
             failure.retryAt > now
@@ -148,10 +150,10 @@ struct ImagePull: Hashable, Sendable {
         actions.append(self.warning(reason: "Failed", message: "Error: ImagePullBackOff"))
     }
 
-    /// Has the next start look for the image again, as its pull policy wants.
+    /// Makes the next start check the image again, according to its pull policy.
     mutating func forget() { self.state = .unknown }
 
-    /// The container has another image now: nothing that is known of the old one counts.
+    /// Discards the state and the backoff, because the container's image has changed.
     mutating func startOver() {
         self.resetBackOff()
         switch self.state {

@@ -21,7 +21,7 @@ struct ObservedContainer: Hashable, Sendable {
     var image = ""
     /// The image as the runtime resolved it: with a digest where it has one.
     var imageID = ""
-    /// Of the specification it was made from; another one means that it is out of date.
+    /// The hash of the spec that the container was created from. A different hash means that it is out of date.
     var hash = ""
     var restartCount: Int32 = 0
     var logPath = ""

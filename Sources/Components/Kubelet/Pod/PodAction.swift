@@ -1,7 +1,7 @@
 internal import Core
 internal import KubernetesAPI
 
-/// Something a pod's machine wants done. The runner does it and, where it says so, answers with an input.
+/// An action that `PodMachine` requests. The runner performs it and, where noted, answers with a `PodInput`.
 enum PodAction: Sendable, Equatable {
     /// Answered by `.observed`.
     case observe
@@ -31,10 +31,10 @@ enum PodAction: Sendable, Equatable {
     case probe(container: String, id: String, ProbeKind)
     /// Resize admission of the pod with the resources that it asks for. Answered by `.resizeAdmission`.
     case admitResize(CoreV1.Pod)
-    /// Gives running containers, and the pod's control group, the resources that the pod has by now. Answered by
+    /// Applies the pod's allocated resources to running containers and to the pod's cgroup. Answered by
     /// `.resourcesApplied`.
     case applyResources(containers: [String])
-    /// Deletes the object with grace 0, after the status that was written last. Answered by `.objectDeleted`.
+    /// Deletes the Pod with grace period 0, after its last status is written. Answered by `.objectDeleted`.
     case deleteObject
     case event(PodEvent)
     /// Answered by `.timer`.

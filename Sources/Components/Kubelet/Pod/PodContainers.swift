@@ -12,7 +12,7 @@ struct PodContainers: Sendable {
         let status: CoreV1.PodStatus
         let stops: ContainerStops
 
-        /// All regular containers have had their run, of some of which only the status still tells.
+        /// True if all regular containers have run, but the runtime has lost some that the status still records.
         var hasLostContainers: Bool {
             let open = self.desired.containers.filter { self.observation.latest($0.name)?.state != .exited }
             return !open.isEmpty
@@ -27,14 +27,14 @@ struct PodContainers: Sendable {
     struct Kill {
         var container: ObservedContainer
         var message: String
-        /// A probe's own grace period.
+        /// The probe's own grace period, if it has one.
         var grace: Duration?
         var restarts = true
     }
 
-    /// By container name.
+    /// The state of each container, by name.
     private(set) var tracks: [String: ContainerTrack] = [:]
-    /// By container id, on the steady clock.
+    /// The exit times on the steady clock, by container ID.
     private var exitTimes: [String: Instant] = [:]
 
     init(_ desired: DesiredPod) {
@@ -44,10 +44,10 @@ struct PodContainers: Sendable {
         }
     }
 
-    /// One of them is being created and started.
+    /// True while any container is being created and started.
     var isStarting: Bool { self.tracks.values.contains(where: \.isStarting) }
 
-    /// Follows a change of the spec. Back-offs are those of an image, and end with it.
+    /// Applies a change of the spec. A container whose image has changed starts with fresh backoffs.
     mutating func update(from old: DesiredPod, to desired: DesiredPod) {
         self.track(desired)
         for container in desired.initContainers + desired.containers
@@ -86,7 +86,7 @@ struct PodContainers: Sendable {
                 continue
             }
             guard track.probes?.containerID != latest.id, !track.isStarting else { continue }
-            // Without probes it is neither started nor ready while it is being killed.
+            // The container gets no probes, so that it is neither started nor ready while it is being killed.
             if track.problem?.reason == StartFailure.Stage.postStart.rawValue { continue }
             let statuses = facts.status.containerStatuses + facts.status.initContainerStatuses
             let old = statuses.first { $0.containerID.hasSuffix(latest.id) }
@@ -127,7 +127,7 @@ struct PodContainers: Sendable {
 
     // MARK: Starts
 
-    /// Starts one after the other, in the given order: a postStart hook holds back those that come after it.
+    /// Starts the containers one at a time, in the given order. A postStart hook delays the containers after it.
     mutating func startNext(
         of containers: [CoreV1.Container],
         in sandbox: ObservedSandbox,
@@ -258,7 +258,7 @@ struct PodContainers: Sendable {
         self.tracks[name] = track
     }
 
-    /// A ConfigMap, Secret or Service changed, so a start that failed for want of it may work now.
+    /// Retries starts that failed on their configuration, because a ConfigMap, Secret or Service has changed.
     mutating func retryConfigErrors(now: Instant) {
         for (name, track) in self.tracks where track.problem?.reason == StartFailure.Stage.config.rawValue {
             self.tracks[name]?.retryAt = now
@@ -321,7 +321,8 @@ struct PodContainers: Sendable {
 
     // MARK: Running containers
 
-    /// The containers that a probe has given up or whose spec changed. An init container runs to its end.
+    /// Returns the containers to kill, because a startup or liveness probe failed or their spec changed. Init
+    /// containers other than sidecars always run to completion.
     func kills(given facts: Facts) -> [Kill] {
         (facts.desired.initContainers + facts.desired.containers).compactMap { container in
             guard let (latest, track) = self.running(container.name, given: facts), track.role != .initial else {
@@ -345,7 +346,7 @@ struct PodContainers: Sendable {
         self.tracks[container.name]?.stoppedForRestart = container.id
     }
 
-    /// The containers that have other resources than were allocated to them, in order.
+    /// Returns, in order, the containers whose actual resources differ from their allocated ones.
     func resizes(given facts: Facts) -> [PodResize.Change] {
         (facts.desired.initContainers + facts.desired.containers).compactMap { container in
             guard let (latest, track) = self.running(container.name, given: facts), let given = track.resources else {

@@ -29,9 +29,9 @@ struct PodLifecycle {
         return codes.allSatisfy { $0 == 0 } ? "Succeeded" : "Failed"
     }
 
-    /// The containers that are to be started now, in order. Whether back-off and image allow it is another matter.
+    /// Returns the containers to start now, in order, without regard to backoff or the availability of images.
     func toStart(in sandboxID: String) -> [CoreV1.Container] {
-        // Who looks into a pod may want to see why it cannot start.
+        // Ephemeral containers do not wait for init containers: they may be meant to debug a pod that cannot start.
         var wanted = self.ephemeralContainers.filter { self.observation.latest($0.name) == nil }
         let isInitialized = self.isInitialized(in: sandboxID)
         for container in self.initContainers {

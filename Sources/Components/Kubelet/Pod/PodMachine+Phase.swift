@@ -27,18 +27,18 @@ extension PodMachine {
 
         var cleanup: Cleanup? { if case .terminated(_, let cleanup) = self { cleanup } else { nil } }
 
-        /// Begins the termination, unless it has begun: the first cause stands.
+        /// Begins the termination unless it has already begun, so the first cause is kept.
         mutating func terminate(failure: Failure? = nil, graceMax: Duration? = nil) {
             if self.isRunning { self = .terminating(Termination(graceMax: graceMax), failure) }
         }
 
-        /// The pod's object is deleted or gone, so everything of the pod goes.
+        /// Marks the pod as deleted, so that everything that belongs to it is removed.
         mutating func delete() {
             self.terminate()
             self.updateTermination { $0.isDeleted = true }
         }
 
-        /// The end of the grace period that all containers share: `wanted`, unless an earlier one was set.
+        /// Moves the end of the containers' shared grace period to `wanted` if that is earlier, and returns the end.
         mutating func shortenGrace(to wanted: Instant) -> Instant {
             let deadline = min(self.termination?.deadline ?? wanted, wanted)
             self.updateTermination { $0.deadline = deadline }
@@ -64,13 +64,13 @@ extension PodMachine {
         }
     }
 
-    /// The terms on which a pod ends.
+    /// The parameters of a pod's termination.
     struct Termination: Sendable {
         /// The pod's object is deleted or gone. Otherwise the pod keeps its exited containers and their logs.
         var isDeleted = false
         /// The limit that an eviction or a shutdown puts on the grace period.
         var graceMax: Duration?
-        /// The end of the grace period; nil before the first look at the runtime.
+        /// The end of the grace period; nil until the runtime is first queried.
         var deadline: Instant?
     }
 

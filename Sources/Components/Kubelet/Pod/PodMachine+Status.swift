@@ -2,16 +2,16 @@ internal import Core
 internal import KubernetesAPI
 internal import Wire
 
-/// The pod's status, as the machine's parts add up to it.
+/// Computes the pod's status from the state of the machine's parts.
 extension PodMachine {
-    /// The first container is being started: in a moment there is more to tell, and one write tells it all. Kubernetes'
-    /// kubelet, too, says nothing before its post-start hook is through.
+    /// True while the first container is being started. The status is held back then, so that one write reports the
+    /// whole start. Kubernetes' kubelet also reports nothing until the postStart hook has finished.
     var isAboutToStart: Bool {
         guard self.phase.isRunning, self.runtime.observation?.containers.isEmpty ?? true else { return false }
         return self.containers.tracks.values.contains { $0.isStarting || $0.image.isInspecting }
     }
 
-    /// Of a pod that was not let in there is no more to tell: no container of it waits for anything.
+    /// Returns the status of a rejected pod, which has no container statuses.
     private func rejectedStatus(for failure: WaitingReason) -> CoreV1.PodStatus {
         CoreV1.PodStatus {
             $0.phase = "Failed"
@@ -29,11 +29,11 @@ extension PodMachine {
             return self.rejectedStatus(for: failure.reason)
         }
         var previous = self.status
-        // What others say of the pod, readiness gates above all, is theirs.
+        // Conditions that others own, above all readiness gates, are taken from the Pod object.
         previous.conditions =
             previous.conditions.filter { PodConditions.isOwn($0.type) }
             + self.pod.status.conditions.filter { !PodConditions.isOwn($0.type) }
-        // A pod is called disrupted when it is over, not while it is being ended.
+        // The DisruptionTarget condition is added when the pod has terminated, not while it is terminating.
         if isOver, let failure, failure.isDisruption {
             previous.conditions.removeAll { $0.type == PodConditions.disruption }
             previous.conditions.append(PodConditions.disrupted(failure.reason.message, at: wall))

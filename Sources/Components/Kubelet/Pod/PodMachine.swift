@@ -2,15 +2,14 @@ internal import Core
 internal import KubernetesAPI
 internal import Wire
 
-/// Decides everything about the life of one pod on this node: facts and the time go in, actions come out.
+/// The state machine for the life of one pod on this node: it takes inputs and the time, and returns actions.
 ///
-/// Moments are those of a clock that only goes forward (`SteadyClock`); what others read, and what the runtime says, is
-/// wall time.
+/// Times are on the monotonic `SteadyClock`. Times in the status and from the runtime are wall time.
 ///
-/// It is level-triggered: after every input it compares what is wanted with what was observed and asks for the steps
-/// that are possible now and not yet under way. So it does not matter in which order facts arrive, nor whether an
-/// earlier kubelet began what it finds. Each part owns the state of one subject; the machine holds the `Phase`,
-/// hands every input to its part, and says in which order the parts take their steps.
+/// The machine is level-triggered: after every input it compares the desired state with the observed one, and requests
+/// the steps that are possible now and not yet under way. So the order of inputs does not matter, nor does it matter
+/// whether an earlier kubelet began the work. Each part owns the state of one subject; the machine holds the `Phase`,
+/// passes every input to its part, and sets the order in which the parts take their steps.
 struct PodMachine: Sendable {
     let node: NodeFacts
     private(set) var phase = Phase.running
@@ -23,13 +22,13 @@ struct PodMachine: Sendable {
     private(set) var resize = PodResize()
     /// The status as last computed.
     private(set) var status: CoreV1.PodStatus
-    /// The status is this kubelet's word; before the first look at the runtime it is that of an earlier life.
+    /// True once this kubelet vouches for `status`. Until the runtime is first queried, it is an earlier kubelet's.
     private(set) var isStatusKnown = false
     /// The lead of the wall clock over the steady one.
     private var wallLead = Duration.zero
     private var nextWake: Instant?
 
-    /// A machine for a pod that was just learned of, at `now` of the wall clock.
+    /// Creates the machine for a newly seen pod. `now` is wall time.
     init(pod: CoreV1.Pod, node: NodeFacts, now: Instant) {
         let allocated = node.features.has(.inPlacePodVerticalScaling) ? PodResize.asStarted(pod) : pod
         self.node = node
@@ -37,7 +36,7 @@ struct PodMachine: Sendable {
         self.containers = PodContainers(self.desired)
         self.status = pod.status
         if self.status.startTime == nil { self.status.startTime = MetaV1.Time(now) }
-        // A pod that finished in an earlier life does not start again, whatever the runtime still knows.
+        // A pod that finished under an earlier kubelet does not start again, whatever the runtime still has.
         if self.status.hasTerminalPhase {
             self.phase = .terminated(Termination(), .pending(retryAt: nil))
             self.isStatusKnown = true
@@ -49,7 +48,7 @@ struct PodMachine: Sendable {
 
     var isFinished: Bool { if case .finished = self.phase { true } else { false } }
 
-    /// Takes in one fact and says what to do.
+    /// Handles one input and returns the actions to perform.
     mutating func handle(_ input: PodInput, now: Instant, wall: Instant) -> [PodAction] {
         self.wallLead = wall - now
         var actions: [PodAction] = []
@@ -132,7 +131,7 @@ struct PodMachine: Sendable {
         case .preStopRan(let id):
             self.stops.didRunPreStop(id)
             let container = self.runtime.observation?.containers.first { $0.id == id }
-            // In a pod that terminates, others may come first.
+            // In a terminating pod, other containers may have to stop first.
             guard self.phase.isRunning, let container else { return }
             self.stops.askRuntime(toStop: container, now: now, into: &actions)
         case .containerStopped(let id, let container):
@@ -168,7 +167,7 @@ struct PodMachine: Sendable {
         self.desired = desired
     }
 
-    /// Makes the pod a failed one by the kubelet's own decision, unless it is going anyway.
+    /// Fails the pod by the kubelet's own decision, unless it is already terminating.
     private mutating func fail(with end: PodEnd, into actions: inout [PodAction]) {
         guard self.phase.isRunning else { return }
         let reason = WaitingReason(end.reason, end.message)
@@ -177,7 +176,7 @@ struct PodMachine: Sendable {
         actions.append(.event(.warning(end.reason, end.message)))
     }
 
-    /// True of a container event that an operation under way will answer for.
+    /// True for a container event that an operation under way accounts for.
     private func isExpected(_ event: RuntimeEvent) -> Bool {
         if self.phase.cleanup?.isUnderWay == true { return true }
         switch event.step {
@@ -252,7 +251,7 @@ struct PodMachine: Sendable {
     }
 
     /// Stops all containers.
-    /// - Returns: whether they have ended, and nothing is being made any more.
+    /// - Returns: whether all have exited, and no start or mount is still in progress.
     private mutating func stopContainers(in observation: PodObservation, now: Instant, into actions: inout [PodAction])
         -> Bool
     {
@@ -282,7 +281,7 @@ struct PodMachine: Sendable {
         guard case .terminated(let termination, .pending(let retryAt)) = self.phase, retryAt ?? now <= now,
             self.sandboxes.stopAll(in: observation, now: now, into: &actions)
         else { return }
-        // A pod that has ended by itself keeps its object and its logs, and gives back everything else.
+        // A pod that has ended but is not deleted keeps its object and its logs, and releases everything else.
         guard termination.isDeleted else { return self.volumes.unmount(into: &actions) }
         let (containers, sandboxes) = (observation.containers.map(\.id), observation.sandboxes.map(\.id))
         if containers.isEmpty, sandboxes.isEmpty {
@@ -294,7 +293,7 @@ struct PodMachine: Sendable {
         }
     }
 
-    /// Goes from one step of the clean-up to the next, or begins again in a while.
+    /// Advances to the next step of the clean-up or, after a failure, starts over after a delay.
     private mutating func finishCleanup(
         _ step: Cleanup,
         with result: Result<Void, OperationError>,
@@ -334,7 +333,7 @@ struct PodMachine: Sendable {
         case .terminated(_, .pending(let retryAt)): moments.append(retryAt)
         case .terminated, .finished: break
         }
-        // Whatever is overdue and was not acted on waits for something else than time.
+        // Anything that is overdue and was not acted on is waiting for something other than the timer.
         guard let due = moments.compactMap({ $0 }).filter({ $0 > now }).min() else { return self.nextWake = nil }
         guard self.nextWake.map({ due < $0 || $0 <= now }) ?? true else { return }
         self.nextWake = due

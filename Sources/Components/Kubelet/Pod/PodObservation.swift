@@ -1,13 +1,13 @@
 /// A snapshot of one pod's state in the container runtime.
 struct PodObservation: Hashable, Sendable {
-    /// Newest first.
+    /// The sandboxes, newest first.
     private(set) var sandboxes: [ObservedSandbox]
-    /// Those of one name newest first.
+    /// The containers. Among those of the same name, the newest comes first.
     private(set) var containers: [ObservedContainer]
 
     init(sandboxes: [ObservedSandbox] = [], containers: [ObservedContainer] = []) {
         self.sandboxes = sandboxes.sorted { ($0.attempt, $0.createdAt, $0.id) > ($1.attempt, $1.createdAt, $1.id) }
-        // By attempts before moments: somebody may have set the clock back.
+        // The attempt is compared before the creation time, because the clock may have been set back.
         self.containers = containers.sorted { ($0.attempt, $0.createdAt, $0.id) > ($1.attempt, $1.createdAt, $1.id) }
     }
 
@@ -26,13 +26,13 @@ struct PodObservation: Hashable, Sendable {
         return nil
     }
 
-    /// Takes in what an operation learned about one container.
+    /// Adds or replaces one container with the state that an operation reported.
     mutating func merge(_ container: ObservedContainer) {
         let others = self.containers.filter { $0.id != container.id }
         self = PodObservation(sandboxes: self.sandboxes, containers: others + [container])
     }
 
-    /// Takes in what an operation learned about one sandbox.
+    /// Adds or replaces one sandbox with the state that an operation reported.
     mutating func merge(_ sandbox: ObservedSandbox) {
         let others = self.sandboxes.filter { $0.id != sandbox.id }
         self = PodObservation(sandboxes: others + [sandbox], containers: self.containers)
@@ -43,7 +43,7 @@ struct PodObservation: Hashable, Sendable {
         self.containers.removeAll { ids.contains($0.id) }
     }
 
-    /// Marks a sandbox as stopped, and with it every container that ran in it, as the runtime does.
+    /// Marks a sandbox as stopped. The states of its containers are left unchanged.
     mutating func markStopped(sandbox id: String) {
         for index in self.sandboxes.indices where self.sandboxes[index].id == id {
             self.sandboxes[index].isReady = false

@@ -1,16 +1,16 @@
-/// The runtime's state of one pod as last seen, kept current by the results of operations and by looks at the runtime.
+/// The last known runtime state of one pod, updated from the results of operations and by querying the runtime.
 ///
-/// A look takes several calls, so events that the pod's own operations cause lead to none.
+/// A query (a `Look`) takes several calls, so events that the pod's own operations cause do not trigger one.
 struct PodRuntimeCache: Sendable {
     private enum Look {
         case none, running
-        /// Something changed meanwhile: the answer counts, and another look follows.
+        /// Something changed during the query: its result is used, and another query follows.
         case toRepeat
-        /// An operation ended meanwhile: the answer may be older than its result, and is dropped.
+        /// An operation ended during the query. The query's result may be older than the operation's, and is dropped.
         case stale
     }
 
-    /// Nil before the first look.
+    /// The last known state; nil until the first query has returned.
     private(set) var observation: PodObservation?
     private var look = Look.none
     /// Container events that the observation does not show yet.
@@ -35,7 +35,7 @@ struct PodRuntimeCache: Sendable {
     {
         let look = self.look
         self.look = .none
-        // The runner repeats the question when the runtime is back.
+        // The runner repeats the query when the runtime is back.
         guard case .success(let observation) = result else { return false }
         if look != .running { self.observe(into: &actions) }
         guard look == .running || look == .toRepeat else { return false }
@@ -45,8 +45,8 @@ struct PodRuntimeCache: Sendable {
 
     mutating func receive(_ event: RuntimeEvent) { self.events.append(event) }
 
-    /// Asks for the first look, and for one after an event that is not known and that no operation answers for.
-    /// - Parameter isExpected: true of events that an operation under way causes.
+    /// Requests the first query, and another one after any event that is neither known nor expected.
+    /// - Parameter isExpected: true for events that an operation under way causes.
     mutating func catchUp(into actions: inout [PodAction], isExpected: (RuntimeEvent) -> Bool) {
         if self.observation == nil, self.look == .none { self.observe(into: &actions) }
         guard !self.events.isEmpty else { return }
@@ -77,7 +77,7 @@ struct PodRuntimeCache: Sendable {
 
     // MARK: Operations
 
-    /// Outdates the look that is under way.
+    /// Marks the query that is under way as stale.
     mutating func operationDidEnd() {
         if self.look != .none { self.look = .stale }
     }
@@ -89,7 +89,7 @@ struct PodRuntimeCache: Sendable {
         self.observation = observation
     }
 
-    /// Keeps, of each container, the newest and the one before it, for its logs and its last state.
+    /// Removes dead containers. The two newest of each name are kept, for their logs and the last state.
     mutating func removeDeadContainers(into actions: inout [PodAction]) {
         var seen: [String: Int] = [:]
         var surplus: [String] = []

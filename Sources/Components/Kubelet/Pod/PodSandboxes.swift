@@ -13,7 +13,7 @@ struct PodSandboxes: Sendable {
 
     private var start = Start.none
     private var backOff = Self.backOff
-    /// By sandbox id.
+    /// The stops that are running or done, by sandbox ID.
     private var stops: [String: Stop] = [:]
     private(set) var stopRetryAt: Instant?
 
@@ -23,7 +23,7 @@ struct PodSandboxes: Sendable {
 
     func isStopping(_ id: String) -> Bool { self.stops[id] == .running }
 
-    /// The sandbox to run in; nil while there is none, with the next step asked for.
+    /// Returns the ready sandbox. If there is none, requests the next step toward one and returns nil.
     mutating func ensureReady(
         in observation: PodObservation,
         hasVolumes: Bool,

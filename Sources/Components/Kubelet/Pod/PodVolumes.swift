@@ -4,7 +4,7 @@ internal import Core
 struct PodVolumes: Sendable {
     private enum State {
         case unmounted, mounting
-        /// With the moment at which a token in them is to be renewed.
+        /// `refreshAt` is the time at which a token in the volumes must be renewed.
         case mounted(refreshAt: Instant?)
         case failed(retryAt: Instant)
     }
@@ -22,7 +22,7 @@ struct PodVolumes: Sendable {
 
     var isMounted: Bool { if case .mounted = self.state { true } else { false } }
 
-    /// Volumes are being made or renewed.
+    /// True while the volumes are being mounted or refreshed.
     var isMounting: Bool { self.mount != .none }
 
     var nextDue: Instant? {
@@ -38,17 +38,17 @@ struct PodVolumes: Sendable {
         case .unmounted: self.state = .mounting
         case .failed(let retryAt) where retryAt <= now: self.state = .mounting
         case .mounted(let refreshAt?) where refreshAt <= now: self.state = .mounted(refreshAt: nil)
-        // Labels and annotations of a running pod may change, and what it may use.
+        // A running pod's labels, annotations and resources may change.
         case .mounted where self.texts != desired.volumeTexts: break
         case .mounting, .mounted, .failed: return
         }
         self.requestMount(for: desired, into: &actions)
     }
 
-    /// A ConfigMap or Secret changed: volumes are renewed, and those that failed for want of it may work now.
+    /// Refreshes the volumes after a ConfigMap or Secret has changed, and retries a mount that failed.
     mutating func refresh(for desired: DesiredPod, now: Instant, into actions: inout [PodAction]) {
         if case .failed = self.state { self.state = .failed(retryAt: now) }
-        // Volumes that are being made may have been given what was there before.
+        // A mount that is in progress may have read the old content.
         if self.isMounted || self.isMounting { self.requestMount(for: desired, into: &actions) }
     }
 
@@ -75,7 +75,7 @@ struct PodVolumes: Sendable {
     }
 
     mutating func unmount(into actions: inout [PodAction]) {
-        // A mount that failed has left what came before it.
+        // A failed mount is unmounted too, because the volumes before the failure are still mounted.
         if case .unmounted = self.state { return }
         self.state = .unmounted
         actions.append(.unmountVolumes)

@@ -1,9 +1,9 @@
 /// A runtime event for one container or sandbox, sent as it happens.
 struct RuntimeEvent: Hashable, Sendable {
-    /// The steps of its life.
+    /// A step in the life of a container or sandbox.
     enum Step: Hashable, Sendable { case created, started, stopped, deleted }
 
-    /// The container's or sandbox's.
+    /// The ID of the container or sandbox.
     var id: String
     var step: Step
 }

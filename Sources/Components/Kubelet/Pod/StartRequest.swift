@@ -4,9 +4,9 @@ struct StartRequest: Hashable, Sendable {
     var sandboxID: String
     var attempt: UInt32
     var restartCount: Int32
-    /// The references of its image, by its own name, and of those that its volumes show, by theirs.
+    /// The image references: the container's own under its name, and its image volumes' under their pseudo names.
     var images: [String: String]
-    /// Containers of the same name that were created and never started, in the way of this one.
+    /// The IDs of containers of the same name that were created but never started, and must be removed first.
     var replacing: [String]
 
     /// The image reference to create the container from.

@@ -1,16 +1,16 @@
 internal import Core
 internal import KubernetesAPI
 
-/// All probes of one running container: the others begin when the start-up probe has succeeded.
+/// All probes of one running container. Liveness and readiness probes begin when the startup probe has succeeded.
 struct ContainerProbes: Hashable, Sendable {
-    /// The running container they are of.
+    /// The ID of the running container.
     let containerID: String
     /// The container is being stopped: only its readiness is still probed.
     var isStopping = false
     private var machines: [ProbeMachine]
 
-    /// The probes of a container that runs since `startedAt`. A kubelet that finds the container ready from an earlier
-    /// life passes so in, so that its own restart does not make the pod unready.
+    /// Creates the probes of a container that has run since `startedAt`. `wasStarted` and `wasReady` carry over the
+    /// state from an earlier kubelet, so that a restart of the kubelet does not make the pod unready.
     init(
         _ container: CoreV1.Container,
         id: String,
@@ -47,7 +47,7 @@ struct ContainerProbes: Hashable, Sendable {
     /// The time at which the next probe is due.
     var nextRun: Instant? { self.active.compactMap(\.nextRun).min() }
 
-    /// The probes whose runs are due now; they count as begun.
+    /// Returns the probes that are due now, and marks them as started.
     mutating func begin(now: Instant) -> [ProbeKind] {
         let active = Set(self.active.map(\.kind))
         var due: [ProbeKind] = []
@@ -57,14 +57,14 @@ struct ContainerProbes: Hashable, Sendable {
         return due
     }
 
-    /// Takes in how a run ended.
+    /// Records the outcome of a probe run.
     mutating func finish(_ kind: ProbeKind, _ outcome: ProbeOutcome, now: Instant) {
         for index in self.machines.indices where self.machines[index].kind == kind {
             self.machines[index].finish(outcome, now: now)
         }
     }
 
-    /// A probe that does not exist has succeeded.
+    /// Returns a probe's verdict. A probe that is not defined counts as successful.
     private func verdict(of kind: ProbeKind) -> ProbeMachine.Verdict {
         self.machines.first { $0.kind == kind }?.verdict ?? .success
     }

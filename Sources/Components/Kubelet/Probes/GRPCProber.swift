@@ -48,7 +48,7 @@ struct GRPCProber: Sendable {
         }
     }
 
-    /// In the words a kubelet uses for what went wrong.
+    /// Returns the failure message, worded as by Kubernetes' kubelet.
     private static func text(_ error: GRPCStatus, address: String, timeout: Duration) -> String {
         let limit = DurationText.rounded(timeout)
         switch error.code {

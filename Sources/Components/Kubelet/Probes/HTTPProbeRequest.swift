@@ -9,7 +9,7 @@ struct HTTPProbeRequest: Sendable {
     var port: Int
     var head: HTTPRequestHead
 
-    /// Nil when the port is not known. `sender` is who asks, as the container sees it.
+    /// Returns nil if the port cannot be resolved. `sender` goes into the default `User-Agent` header.
     init?(_ action: CoreV1.HTTPGetAction, _ target: ProbeTarget, sender: String = "probe") {
         guard let port = target.port(action.port) else { return nil }
         self.isSecure = action.scheme == "HTTPS"

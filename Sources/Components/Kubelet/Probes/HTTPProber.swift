@@ -2,14 +2,14 @@ internal import Core
 internal import Logging
 internal import Transport
 
-/// Asks a container something over HTTP.
+/// Sends the HTTP requests of probes and lifecycle hooks to a container.
 struct HTTPProber: Sendable {
     /// The result of an HTTP request.
     enum Answer: Hashable, Sendable {
         case status(Int)
-        /// Nobody answered; why, in the words a kubelet uses.
+        /// There was no response. The text gives the reason, worded as by Kubernetes' kubelet.
         case failure(String)
-        /// It could not even be asked.
+        /// The request could not be sent at all.
         case error(String)
     }
 
@@ -52,7 +52,7 @@ struct HTTPProber: Sendable {
         do {
             let client = try HTTPClient(
                 endpoint: .tcp(host: request.host, port: request.port),
-                // Nobody here cares who the container says it is.
+                // Probes do not verify the container's certificate.
                 tls: request.isSecure ? TLSClientConfiguration(trust: .anyone) : nil,
                 options: options,
                 logger: self.logger
@@ -82,7 +82,7 @@ struct HTTPProber: Sendable {
         }
     }
 
-    /// In the words a kubelet uses for what went wrong.
+    /// Returns the failure message, worded as by Kubernetes' kubelet.
     private static func reason(_ error: TransportError, _ request: HTTPProbeRequest) -> String {
         switch error.code {
         case .timedOut: "context deadline exceeded (Client.Timeout exceeded while awaiting headers)"

@@ -38,7 +38,7 @@ struct ProbeMachine: Hashable, Sendable {
         return true
     }
 
-    /// Takes in how the run ended.
+    /// Records the outcome of a run.
     mutating func finish(_ outcome: ProbeOutcome, now: Instant) {
         self.nextRun = max(self.lastRun + self.period, now)
         let isSuccess: Bool

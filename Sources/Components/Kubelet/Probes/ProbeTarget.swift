@@ -16,6 +16,6 @@ struct ProbeTarget: Sendable {
 
     private static func valid(_ number: Int32) -> Int? { (1...65_535).contains(number) ? Int(number) : nil }
 
-    /// The host to ask: the one that is wished for, or the pod.
+    /// Returns the host to probe: the configured one, or else the pod's IP.
     func host(_ wish: String) -> String { wish.isEmpty ? self.podIPs.first ?? "127.0.0.1" : wish }
 }

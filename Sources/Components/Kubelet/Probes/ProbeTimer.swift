@@ -1,9 +1,9 @@
 internal import Core
 
-/// The time that one run of a probe has.
+/// The deadline of one probe run.
 ///
-/// A failure that is noticed long after that time says nothing about the container, which may well have answered: this
-/// process was suspended, or starved of processor time.
+/// A failure that is noticed long after the deadline says nothing about the container, which may well have answered:
+/// the kubelet was suspended or starved of CPU time.
 struct ProbeTimer: Sendable {
     private let deadline: Instant
 

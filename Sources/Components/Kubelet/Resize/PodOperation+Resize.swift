@@ -2,7 +2,7 @@ internal import KubernetesAPI
 internal import Wire
 
 extension PodOperation {
-    /// Gives running containers, and the group that they are in, what the pod was granted.
+    /// Applies the pod's allocated resources to the named running containers and to the pod's cgroup.
     func applyResources(_ names: [String]) async -> PodInput {
         let quality = QualityOfService.of(self.pod.spec)
         var given: [String: CoreV1.ResourceRequirements] = [:]

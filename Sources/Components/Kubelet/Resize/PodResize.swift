@@ -7,9 +7,9 @@ struct PodResize: Sendable {
     /// The outcome of resize admission.
     enum Admission: Hashable, Sendable {
         case granted
-        /// Others have it now.
+        /// The resources are in use by other pods for now.
         case deferred
-        /// The node will never have as much.
+        /// The resize can never be granted on this node.
         case infeasible
     }
 
@@ -24,7 +24,7 @@ struct PodResize: Sendable {
     /// A running container that has other resources than were allocated to it.
     struct Change {
         let container: ObservedContainer
-        /// Its resize policy says so for a resource that differs.
+        /// True if the resize policy requires a restart for a resource that differs.
         let needsRestart: Bool
 
         init?(of running: ObservedContainer, from given: CoreV1.ResourceRequirements, to container: CoreV1.Container) {
@@ -52,8 +52,8 @@ struct PodResize: Sendable {
     private var isCgroupStale = false
     private var isApplying = false
 
-    /// Notes what a new spec asks for beyond the allocated resources.
-    /// - Returns: the new pod with the allocated ones.
+    /// Records the resources that a new spec asks for, if they differ from the allocated ones.
+    /// - Returns: the new pod, but with the currently allocated resources.
     mutating func propose(_ wanted: CoreV1.Pod, allocated: DesiredPod) -> CoreV1.Pod {
         let granted = Self.replaceResources(of: wanted) { allocated.container($0)?.resources }
         if granted.spec == wanted.spec {
@@ -86,10 +86,10 @@ struct PodResize: Sendable {
         return changes.map(\.container)
     }
 
-    /// - Returns: the pod with its new resources, where they are allocated now.
+    /// - Returns: the pod with its new resources if the resize was granted; otherwise nil.
     mutating func receive(_ admission: Admission, of asked: CoreV1.Pod, now: Instant) -> CoreV1.Pod? {
         self.isAwaitingAdmission = false
-        // Something else is wanted by now.
+        // The answer is ignored if the spec has changed again in the meantime.
         guard let proposed = self.proposed, proposed.spec == asked.spec else { return nil }
         switch admission {
         case .granted:
@@ -126,7 +126,7 @@ struct PodResize: Sendable {
         }
     }
 
-    /// The pod with what `resources` knows of its containers, by their names, in place of what it says itself.
+    /// Returns the pod with each container's resources replaced by those that `resources` returns for its name, if any.
     private static func replaceResources(
         of pod: CoreV1.Pod,
         with resources: (String) -> CoreV1.ResourceRequirements?

@@ -1,12 +1,12 @@
-/// Chooses CPUs that lie as near to each other as possible: whole NUMA nodes and sockets, then whole cores, then
-/// single threads, each from where the fewest are left. Pure.
+/// Chooses CPUs that are as close together as possible: whole NUMA nodes and sockets, then whole cores, then single
+/// threads, each from the group with the fewest free CPUs. Pure.
 struct CPUChoice {
     private let topology: CPUTopology
     private var free: Set<Int>
     private var taken: Set<Int> = []
     private var missing: Int
 
-    /// So many of the CPUs that are free; nil when there are fewer.
+    /// Returns `count` of the free CPUs; nil if there are not enough.
     static func take(_ count: Int, from free: CPUSet, in topology: CPUTopology) -> CPUSet? {
         guard count <= free.count else { return nil }
         var choice = CPUChoice(topology: topology, free: free.ids, missing: count)
@@ -34,7 +34,7 @@ struct CPUChoice {
         self.missing -= cpus.count
     }
 
-    /// Takes groups of which nobody has anything, as long as all of one is needed.
+    /// Takes groups that are entirely free, as long as a whole group is still needed.
     private mutating func takeWhole(_ level: CPUTopology.Level, inOrderOf larger: [CPUTopology.Level]) {
         let groups = self.topology.groups(level)
         var seen: Set<Int> = []

@@ -6,31 +6,31 @@ internal import Linux
 internal import Synchronization
 internal import Wire
 
-/// Gives containers CPUs of their own: the policy `static`. All others share what is left.
+/// The `static` CPU manager policy: gives containers exclusive CPUs. All other containers share the rest.
 ///
-/// Who has what is kept in a file, as Kubernetes keeps it, so that containers keep theirs over restarts of the kubelet.
-/// State: `Mutex`.
+/// Assignments are checkpointed to a file, as in Kubernetes, so that they survive restarts of the kubelet. State:
+/// `Mutex`.
 final class CPUManager: Sendable {
     private struct State {
         /// The shared pool for containers without exclusive CPUs; it includes the reserved CPUs.
         var shared: CPUSet
-        /// By pod and container.
+        /// The exclusive CPUs, by pod UID and container name.
         var exclusive: [String: [String: CPUSet]] = [:]
     }
 
     static let policyName = "static"
 
     let topology: CPUTopology
-    /// For the system and the kubelet: nobody gets them for himself.
+    /// The CPUs reserved for the system and the kubelet, which are never assigned exclusively.
     let reserved: CPUSet
     private let path: String
     private let state: Mutex<State>
     /// Signalled when the CPUs of some containers have changed.
     let changed = WakeupSignal()
 
-    /// Takes up what an earlier kubelet gave out.
-    /// - Parameter path: of `cpu_manager_state`.
-    /// - Throws: when the file does not fit this machine or this policy.
+    /// Restores the assignments of an earlier kubelet.
+    /// - Parameter path: the path of `cpu_manager_state`.
+    /// - Throws: if the file does not match this machine or this policy.
     init(topology: CPUTopology, reserved: CPUSet, path: String) throws(OperationError) {
         guard !reserved.isEmpty, reserved.isSubset(of: topology.cpus) else {
             throw OperationError(
@@ -66,12 +66,12 @@ final class CPUManager: Sendable {
             self.topology.cpus(in: $0).count >= count
         } isPossible: { nodes in
             let there = self.topology.cpus(in: nodes)
-            // What it has already, it keeps.
+            // A container keeps the CPUs that it already has.
             return own.map { $0.isSubset(of: there) } ?? (free.intersection(there).count >= count)
         }
     }
 
-    /// Gives a container CPUs of its own, from the NUMA nodes if they have enough; what it has, it keeps.
+    /// Assigns exclusive CPUs to a container, from `nodes` as far as possible. An existing assignment is kept.
     func allocate(_ count: Int, to container: String, of pod: CoreV1.Pod, from nodes: NUMAMask?) throws {
         guard count > 0 else { return }
         let uid = pod.metadata.uid
@@ -110,12 +110,12 @@ final class CPUManager: Sendable {
         self.state.withLock { $0.exclusive[uid]?[container] ?? $0.shared }
     }
 
-    /// Takes back what a pod had; one that had nothing is no error.
+    /// Returns a pod's exclusive CPUs to the shared pool. A pod without any is not an error.
     func release(uid: String) {
         let isAny = self.state.withLock { state in
             guard let own = state.exclusive.removeValue(forKey: uid) else { return false }
             for cpus in own.values { state.shared = state.shared.union(cpus) }
-            // What cannot be written now is written with the next change; until then the pod only seems to be there.
+            // If this write fails, the next change writes the state. Until then the file still lists the pod.
             try? self.write(state)
             return true
         }
@@ -139,7 +139,7 @@ final class CPUManager: Sendable {
         try Files.replace(self.path, with: json.encoded, durable: false)
     }
 
-    /// Nil when there is no file.
+    /// Reads the checkpoint; returns nil if there is no file.
     private static func read(_ path: String, _ all: CPUSet) throws(OperationError) -> State? {
         guard Files.exists(path) else { return nil }
         let advice = "please drain this node and delete the CPU manager checkpoint file \"\(path)\""

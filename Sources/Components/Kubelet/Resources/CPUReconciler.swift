@@ -4,8 +4,8 @@ internal import KubernetesClient
 internal import Logging
 internal import Wire
 
-/// Keeps running containers on the CPUs that they are to run on: those that share move when somebody gets CPUs of his
-/// own or gives them back.
+/// Keeps the cpusets of running containers up to date. Containers in the shared pool move whenever exclusive CPUs are
+/// assigned or released.
 struct CPUReconciler: Sendable {
     let context: KubeletContext
     let pods: PodManager
@@ -23,8 +23,8 @@ struct CPUReconciler: Sendable {
         }
     }
 
-    /// Tells the runtime of every running container that is not where it was put last.
-    /// - Parameter applied: by the containers' ids, what was told.
+    /// Updates every running container whose cpuset differs from the one last applied.
+    /// - Parameter applied: the cpusets last applied, by container ID.
     func reconcile(_ applied: inout [String: CPUSet]) async {
         var current: [String: CPUSet] = [:]
         for pod in self.pods.pods {

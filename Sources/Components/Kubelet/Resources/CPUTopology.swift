@@ -7,7 +7,7 @@ struct CPUTopology: Hashable, Sendable {
 
     /// The place of one CPU.
     struct Place: Hashable, Sendable {
-        /// The lowest of the core's CPUs: a number that no other socket has.
+        /// The core's lowest CPU ID, which identifies the core across sockets.
         var core: Int
         var socket: Int
         var node: Int
@@ -37,8 +37,8 @@ struct CPUTopology: Hashable, Sendable {
         CPUSet(self.places.filter { nodes.contains($0.value.node) }.keys)
     }
 
-    /// Reads the kernel's. Blocking. Where it says nothing, as some virtual machines do, every CPU is a core of the
-    /// same socket.
+    /// Reads the topology from the kernel. Blocking. If the kernel reports none, as on some virtual machines, every CPU
+    /// counts as a core of the same socket.
     static func read(_ root: String = "/sys/devices/system") -> CPUTopology {
         let online = Files.line("\(root)/cpu/online").flatMap { CPUSet($0) } ?? CPUSet([0])
         var nodes: [Int: Int] = [:]

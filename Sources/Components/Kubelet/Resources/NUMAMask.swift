@@ -1,4 +1,4 @@
-/// Some of a machine's NUMA nodes, of which there are at most 64.
+/// A set of NUMA nodes, of which there are at most 64.
 struct NUMAMask: Hashable, Sendable {
     private(set) var bits: UInt64
 
@@ -14,12 +14,12 @@ struct NUMAMask: Hashable, Sendable {
     func intersects(_ other: NUMAMask) -> Bool { self.bits & other.bits != 0 }
     func intersection(_ other: NUMAMask) -> NUMAMask { NUMAMask(bits: self.bits & other.bits) }
 
-    /// Fewer nodes; of as many, those with lower numbers.
+    /// True if this mask has fewer nodes than `other`, or as many but with lower numbers.
     func isNarrower(than other: NUMAMask) -> Bool {
         self.count == other.count ? self.bits < other.bits : self.count < other.count
     }
 
-    /// All choices of some of the nodes, the small ones first.
+    /// Returns all non-empty subsets of the nodes, narrowest first.
     static func choices(of nodes: [Int]) -> [NUMAMask] {
         guard nodes.count <= Self.nodesMax else { return [NUMAMask(nodes)] }
         return (1..<(1 << nodes.count)).map { choice in
@@ -27,6 +27,6 @@ struct NUMAMask: Hashable, Sendable {
         }.sorted { $0.isNarrower(than: $1) }
     }
 
-    /// With more nodes than this their choices are too many to go through: Kubernetes' own limit.
+    /// Kubernetes' own limit on NUMA nodes, above which there are too many subsets to enumerate.
     static let nodesMax = 8
 }

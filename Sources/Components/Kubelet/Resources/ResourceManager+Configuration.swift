@@ -2,8 +2,8 @@ internal import KubernetesAPI
 internal import Logging
 
 extension ResourceManager {
-    /// Takes up what an earlier kubelet gave out. Blocking.
-    /// - Throws: when that does not fit the configuration or the machine.
+    /// Restores the allocations of an earlier kubelet. Blocking.
+    /// - Throws: if they do not match the configuration or the machine.
     init(_ configuration: Kubelet.Configuration, logger: Logger) throws(OperationError) {
         let topology = CPUTopology.read()
         var cpus: CPUManager?

@@ -2,19 +2,19 @@ internal import Core
 internal import KubernetesAPI
 internal import Wire
 
-/// Gives pods what nobody else may have at the same time, when they are let in: devices, and CPUs of their own; all of
-/// it from the same NUMA nodes, as far as the policy says.
+/// Allocates exclusive resources to pods at admission: devices and exclusive CPUs, aligned to the same NUMA nodes as
+/// far as the topology policy requires.
 struct ResourceManager: Sendable {
     let devices: DeviceManager
-    /// Nil under the policy `none`: all share all CPUs.
+    /// The CPU manager; nil under the policy `none`, where all containers share all CPUs.
     let cpus: CPUManager?
     let policy: TopologyPolicy
     let scope: TopologyPolicy.Scope
     /// The machine's NUMA nodes.
     let nodes: [Int]
 
-    /// Gives a pod what its containers ask for.
-    /// - Returns: why it is not let in; nil when it is.
+    /// Allocates what a pod's containers request.
+    /// - Returns: the reason to reject the pod; nil if it is admitted.
     func admit(_ pod: CoreV1.Pod) async -> PodEnd? {
         let containers = pod.spec.initContainers + pod.spec.containers
         let concerned = containers.filter { self.devices.concerns($0) || self.request(of: $0, in: pod) > 0 }
@@ -82,13 +82,13 @@ struct ResourceManager: Sendable {
 
     // MARK: Taking back
 
-    /// Takes back what a pod had; one that had nothing is no error.
+    /// Frees a pod's CPUs and devices. A pod without any is not an error.
     func release(uid: String) async {
         self.cpus?.release(uid: uid)
         await self.devices.release(uid: uid)
     }
 
-    /// Takes back what pods had that are not known any more.
+    /// Frees the CPUs and devices of pods that are no longer known.
     func releaseAll(but isKnown: (String) -> Bool) async {
         let holders = self.devices.holders.union(self.cpus?.holders ?? [])
         for uid in holders.sorted() where !isKnown(uid) { await self.release(uid: uid) }

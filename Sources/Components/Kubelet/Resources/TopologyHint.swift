@@ -1,12 +1,12 @@
-/// NUMA nodes from which a resource can be had; nil when it does not matter from which.
+/// A set of NUMA nodes from which a resource can be allocated. `nodes` is nil if any nodes will do.
 struct TopologyHint: Hashable, Sendable {
     var nodes: NUMAMask?
-    /// It cannot be had from fewer nodes.
+    /// True if no smaller set of nodes has enough of the resource.
     var isPreferred: Bool
 
-    /// From which of the nodes something can be had.
-    /// - Parameter isEnough: whether the nodes have as much of it as is wanted, free or not.
-    /// - Parameter isPossible: whether it can be had from them now.
+    /// Returns a hint for every subset of the nodes from which a resource can be allocated.
+    /// - Parameter isEnough: whether the nodes have enough of the resource, free or not.
+    /// - Parameter isPossible: whether it can be allocated from them now.
     static func all(
         of nodes: [Int],
         isEnough: (NUMAMask) -> Bool,

@@ -1,7 +1,7 @@
 extension TopologyPolicy {
     /// Merges the topology hints of all resources into the one to allocate by, and decides whether the container is
     /// admitted.
-    /// - Parameter resources: for each resource that cares, where it can be had; none when it cannot be had at all.
+    /// - Parameter resources: the hints of each resource that has a preference; empty if it cannot be allocated.
     func decide(_ resources: [[TopologyHint]], nodes: [Int]) -> (hint: TopologyHint, isAdmitted: Bool) {
         let all = NUMAMask(nodes)
         guard self != .none else { return (TopologyHint(nodes: nil, isPreferred: false), true) }
@@ -13,12 +13,12 @@ extension TopologyPolicy {
         }
         let best = Self.merge(hints, all)
         var hint = best
-        // What spans all nodes narrows nothing down.
+        // A hint that spans all nodes is no restriction.
         if self == .singleNode, hint.nodes == all { hint.nodes = nil }
         return (hint, self == .bestEffort ? true : best.isPreferred)
     }
 
-    /// The best of all ways to take one hint of each resource.
+    /// Returns the best of all combinations of one hint per resource.
     private static func merge(_ resources: [[TopologyHint]], _ all: NUMAMask) -> TopologyHint {
         var best = TopologyHint(nodes: all, isPreferred: resources.isEmpty)
         let leastCount = resources.compactMap { hints in hints.compactMap { $0.nodes?.count }.min() }.max() ?? 0
@@ -41,8 +41,8 @@ extension TopologyPolicy {
         return best
     }
 
-    /// Preferred ones win, then narrow ones; of those that nobody prefers, the ones that come nearest to how many nodes
-    /// are needed at least.
+    /// Compares two hints. Preferred hints win, then narrower ones. Among hints that are not preferred, the one closest
+    /// to the minimum number of nodes needed wins.
     private static func isBetter(_ candidate: TopologyHint, than best: TopologyHint, leastCount: Int) -> Bool {
         guard let mine = candidate.nodes, let other = best.nodes else { return false }
         if candidate.isPreferred != best.isPreferred { return candidate.isPreferred }

@@ -1,10 +1,10 @@
 internal import Core
 
-/// Notices that the machine's clock was set: tokens that were issued before say other times than the API server's clock
-/// does now, so that it takes them no more, or not yet.
+/// Detects steps of the machine's clock. After a step, the times in tokens issued earlier no longer match the API
+/// server's clock, so it rejects them as expired or not yet valid.
 struct ClockWatcher: Sendable {
     private static let interval = Duration.seconds(10)
-    /// The API server takes what is off by a minute.
+    /// The largest step that is ignored. The API server accepts a skew of one minute.
     private static let toleration = Duration.seconds(30)
 
     let clock: any WallClock
@@ -21,7 +21,7 @@ struct ClockWatcher: Sendable {
         return max(change, .zero - change) > Self.toleration
     }
 
-    /// Calls `wasSet` each time until the task is cancelled.
+    /// Calls `wasSet` after every step of the clock, until the task is cancelled.
     func run(_ wasSet: () -> Void) async {
         var lead = self.lead
         while (try? await self.clock.tick(every: Self.interval)) != nil {

@@ -1,7 +1,7 @@
 internal import NIOPosix
 
-/// Runs what blocks (files, mounts) on threads of its own: more than processors, since one that waits for a disk or
-/// another machine must not hold up the others.
+/// Runs blocking work (files, mounts) on a dedicated thread pool. The pool is not limited to the number of CPUs,
+/// because a thread that waits for a disk or another machine must not hold up the others.
 enum FileThreads {
     private static let threads: NIOThreadPool = {
         let threads = NIOThreadPool(numberOfThreads: 8)

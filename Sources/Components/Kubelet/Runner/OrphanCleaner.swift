@@ -11,7 +11,7 @@ struct OrphanCleaner: Sendable {
 
     private static let interval = Duration.seconds(60)
 
-    /// Cleans until cancelled. To be begun once the pods that are wanted are known.
+    /// Cleans up until cancelled. Must be started only after the node's desired pods are known.
     func run() async {
         while !Task.isCancelled {
             await self.clean()
@@ -78,7 +78,7 @@ struct OrphanCleaner: Sendable {
         await self.releaseClaims { !running.contains($0) && !self.pods.knows(uid: $0) }
     }
 
-    /// Also those of pods that are over: their drivers may have been away at the time.
+    /// Releases the ResourceClaims of orphans, and of terminated pods, whose drivers may have been unavailable earlier.
     private func releaseClaims(_ isOrphan: (String) -> Bool) async {
         guard let claims = self.tools.claims else { return }
         let ended = Set(self.pods.pods.filter(\.status.isOver).map(\.metadata.uid))
@@ -92,11 +92,11 @@ struct OrphanCleaner: Sendable {
         }
     }
 
-    /// Removes the logs of the pods with these uids.
+    /// Removes the log directories of the pods whose UIDs `isOrphan` accepts.
     private func cleanLogs(_ isOrphan: (String) -> Bool) async {
         let root = self.tools.context.configuration.podLogsDirectory
         for name in (try? await FileThreads.run { try Files.names(in: root) }) ?? [] {
-            // `<namespace>_<name>_<uid>`; other logs may be there, too.
+            // Pod log directories are named `<namespace>_<name>_<uid>`. Other logs may be here too.
             let parts = name.split(separator: "_", omittingEmptySubsequences: false)
             guard parts.count == 3, isOrphan(String(parts[2])) else { continue }
             await PodOperation.removeLogs("\(root)/\(name)")

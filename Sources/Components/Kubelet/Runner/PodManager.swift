@@ -5,7 +5,7 @@ internal import Logging
 internal import Synchronization
 internal import Wire
 
-/// All pods of the node: starts a runner for each, and passes on what concerns it.
+/// Manages all pods of the node: starts a runner for each, and passes it the changes that concern it.
 ///
 /// State: `Mutex`; runners run as children of `run`.
 final class PodManager: Sendable {
@@ -22,7 +22,7 @@ final class PodManager: Sendable {
     private let skipped = Mutex<[String: CoreV1.Pod]>([:])
     private let requests: AsyncStream<Request>
     private let door: AsyncStream<Request>.Continuation
-    /// Told after a pod came, changed or went, so that what it refers to can be watched.
+    /// Notified when a pod is added, changed or removed, so that it can watch the objects that the pod refers to.
     private let references: ReferenceWatcher?
 
     init(tools: PodTools, admission: PodAdmission, references: ReferenceWatcher?) {
@@ -35,9 +35,9 @@ final class PodManager: Sendable {
     /// Runs pods until cancelled. Their containers go on running.
     func run() async {
         await withDiscardingTaskGroup { group in
-            // Who was let in and is not over. One after the other: what a pod takes up, the next one cannot have.
+            // The admitted pods that have not terminated. Admission is serial, so that no resource is granted twice.
             var present: [PodRunner] = []
-            // Pods with the resources that they were granted, which they themselves may not know yet.
+            // The pods with granted resizes, which their runners may not have seen yet.
             var resized: [String: CoreV1.Pod] = [:]
             for await request in self.requests {
                 present.removeAll { !self.hasRunner(uid: $0.uid) || !$0.takesRoom }
@@ -64,7 +64,7 @@ final class PodManager: Sendable {
         }
     }
 
-    /// A pod is to run as it is described, or its description changed.
+    /// Adds a pod, or passes on a change to it.
     func update(_ pod: CoreV1.Pod) {
         let (uid, isDeleted) = (pod.metadata.uid, pod.metadata.deletionTimestamp != nil)
         // The deletion of a skipped pod is no reason to read its spec again.
@@ -92,18 +92,18 @@ final class PodManager: Sendable {
         self.door.yield(.pod(runner))
     }
 
-    /// The kubelet ends a pod; one that is not there is no error.
+    /// Terminates a pod by the kubelet's own decision. An unknown pod is not an error.
     func end(uid: String, _ end: PodEnd) {
         self.runners.withLock { $0[uid] }?.send(.ended(end))
     }
 
-    /// A pod's object is gone.
+    /// Handles the removal of a Pod object.
     func remove(uid: String) {
         if let pod = self.skipped.withLock({ $0.removeValue(forKey: uid) }) { self.tearDown(pod.withoutSpec) }
         self.runners.withLock { $0[uid] }?.send(.removed)
     }
 
-    /// Something happened to a pod in the runtime; nil: what, is not known. False when there is no such pod.
+    /// Tells a pod of a change in the runtime; `event` is nil if the change is unknown. Returns false for no such pod.
     @discardableResult
     func runtimeChanged(uid: String, _ event: RuntimeEvent?) -> Bool {
         guard let runner = self.runners.withLock({ $0[uid] }) else { return false }
@@ -111,13 +111,13 @@ final class PodManager: Sendable {
         return true
     }
 
-    /// Something that pods refer to changed.
+    /// Tells the given pods that an object they refer to has changed.
     func referencesChanged(uids: Set<String>) {
         let concerned = self.runners.withLock { runners in uids.sorted().compactMap { runners[$0] } }
         for runner in concerned { runner.send(.referencesChanged) }
     }
 
-    /// The API server has the mirror of a static pod so.
+    /// Passes the API server's current mirror pod to the runner of its static pod.
     func mirrorChanged(_ mirror: CoreV1.Pod) {
         guard let uid = mirror.metadata.annotations[CoreV1.Pod.mirrorAnnotation] else { return }
         self.runners.withLock { $0[uid] }?.statuses.update { $0.observe(mirror) }

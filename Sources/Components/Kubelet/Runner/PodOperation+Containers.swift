@@ -97,7 +97,7 @@ extension PodOperation {
         }
     }
 
-    /// The runtime's id of the container that an ephemeral container is to look into; nil when it names none.
+    /// Returns the runtime's ID of an ephemeral container's target container; nil if it names none.
     private func target(of name: String) throws(StartFailure) -> String? {
         let ephemeral = self.pod.spec.ephemeralContainers.first { $0.ephemeralContainerCommon.name == name }
         guard let wanted = ephemeral?.targetContainerName, !wanted.isEmpty else { return nil }
@@ -161,7 +161,7 @@ extension PodOperation {
 
 /// The `/etc/hosts` of a pod's containers. Pure.
 enum HostsFile {
-    /// Of a pod on a network of its own.
+    /// Returns the file for a pod with its own network namespace.
     static func make(for pod: CoreV1.Pod, ips: [String], hostname: String, clusterDomain: String) -> String {
         var lines = [
             "# Kubernetes-managed hosts file.",
@@ -179,7 +179,7 @@ enum HostsFile {
         return (lines + Self.aliases(pod)).joined(separator: "\n") + "\n"
     }
 
-    /// Of a pod on the host's network, from the host's own file.
+    /// Returns the file for a pod on the host's network, based on the host's own file.
     static func make(for pod: CoreV1.Pod, hostFile: String) -> String {
         let head = "# Kubernetes-managed hosts file (host network).\n" + hostFile
         let aliases = Self.aliases(pod)

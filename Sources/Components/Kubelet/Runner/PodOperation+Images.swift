@@ -28,7 +28,7 @@ extension PodOperation {
             return .failure(OperationError("\(error)"))
         }
         var failure = OperationError("no credentials")
-        // Without any, and then with each in turn, as a kubelet does.
+        // Each matching credential is tried in turn, as in Kubernetes. Without any, the pull is anonymous.
         for auth in candidates.isEmpty ? [nil] : candidates.map(Optional.some) {
             do throws(CRIError) {
                 let reference = try await self.cri.pullImage(

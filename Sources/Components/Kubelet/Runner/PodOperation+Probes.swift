@@ -15,7 +15,7 @@ extension PodOperation {
         }
         guard let probe else { return .success }
         let timeout = Duration.seconds(Int64(max(1, probe.timeoutSeconds)))
-        // The runtime tells of a command's timeout when it has killed it.
+        // The runtime reports a command's timeout only after it has killed the command.
         let slack = Duration.milliseconds(probe.handler.exec == nil ? 100 : 500)
         let timer = ProbeTimer(timeout: timeout, slack: slack, startedAt: self.context.clock.steady())
         let outcome = await self.run(probe.handler, of: container, id, timeout: timeout)

@@ -7,7 +7,7 @@ internal import Wire
 
 /// Volumes, and what they are made of.
 extension PodOperation {
-    /// - Returns: when they have to be renewed.
+    /// - Returns: the time at which the volumes must be refreshed, if any.
     func mountVolumes() async -> Result<Instant?, OperationError> {
         let names = ReferencedObjects.volumes(of: self.pod.spec)
         do {
@@ -58,8 +58,8 @@ extension PodOperation {
     /// The republish interval for trust bundles, and for the volumes of CSI drivers that require it.
     private static let republishInterval = Duration.seconds(60)
 
-    /// Has CSI drivers mount what is theirs.
-    /// - Returns: where it is, by the names of the pod's volumes.
+    /// Mounts the pod's CSI volumes.
+    /// - Returns: their host paths, by the pod's volume names.
     private func mountDriven(
         _ persistent: [String: CoreV1.PersistentVolume]
     ) async throws -> [String: CSIMounter.Place] {
@@ -82,7 +82,7 @@ extension PodOperation {
                 throw OperationError("MountVolume.SetUp failed for volume \"\(found.name)\" : \(error)")
             }
         }
-        // Nobody may detach a volume that the node says it uses.
+        // The node status is reported at once, because `volumesInUse` keeps the volumes from being detached.
         if !places.isEmpty { self.tools.statusWakeup.signal() }
         return places
     }
@@ -119,7 +119,7 @@ extension PodOperation {
         PodFields(pod: self.pod, node: self.context.node, podIPs: self.snapshot.podIPs)
     }
 
-    /// Fetches what is named; what does not exist is left out.
+    /// Fetches the named objects, leaving out those that do not exist.
     func references(_ names: ReferencedObjects.Names, withServices: Bool) async throws -> ReferencedObjects {
         var references = ReferencedObjects()
         let namespace = self.pod.metadata.namespace

@@ -5,7 +5,7 @@ internal import Linux
 internal import Synchronization
 internal import Wire
 
-/// Does one action of a pod's machine and says what came of it.
+/// Performs one action of a `PodMachine` and returns its result.
 struct PodOperation: Sendable {
     /// The state that one pod's operations leave for later ones. State: `Mutex`.
     final class Shared: Sendable {
@@ -24,7 +24,7 @@ struct PodOperation: Sendable {
     var hooks: HookRunner { HookRunner(context: self.context, podIPs: self.snapshot.podIPs) }
     var paths: PodPaths { PodPaths(self.context.configuration, self.pod.metadata) }
 
-    /// The fact that answers the action; nil when there is none, because the task was cancelled.
+    /// Performs the action and returns the input that answers it; nil if there is none, as after cancellation.
     func perform(_ action: PodAction) async -> PodInput? {
         switch action {
         case .observe: return await self.observe()
@@ -51,7 +51,7 @@ struct PodOperation: Sendable {
         }
     }
 
-    /// Asks until the runtime answers: without its answer nothing can be decided.
+    /// Queries the runtime until it answers, because nothing can be decided without its state.
     private func observe() async -> PodInput? {
         let observer = CRIObserver(cri: self.cri, nodeIPs: self.context.node.ips)
         while !Task.isCancelled {
@@ -124,7 +124,7 @@ struct PodOperation: Sendable {
         }
     }
 
-    /// The runtime's handler for pods of this one's class; empty for its own choice.
+    /// Returns the runtime handler of the pod's RuntimeClass; empty for the runtime's default.
     private func runtimeHandler() async throws -> String {
         guard let name = self.pod.spec.runtimeClassName, !name.isEmpty else { return "" }
         guard let found = try await self.tools.cluster.runtimeClass(name) else {
@@ -133,7 +133,7 @@ struct PodOperation: Sendable {
         return found.handler
     }
 
-    /// - Throws: when the runtime would leave the pod's users the machine's, as old ones do without a word.
+    /// - Throws: if the handler lacks user namespaces. Old runtimes would silently use the host's user namespace.
     private func checkUsers(of handler: String) async throws {
         let handlers = try await self.cri.status().runtimeHandlers
         guard !(handlers.first { $0.name == handler }?.features.userNamespaces ?? false) else { return }
@@ -180,7 +180,7 @@ struct PodOperation: Sendable {
     }
 
     static func removeLogs(_ path: String) async {
-        // What cannot be removed is only a log: it must not hold the pod back.
+        // Errors are ignored, because leftover logs must not block the pod's removal.
         try? await FileThreads.run { try Files.removeTree(path) }
     }
 }

@@ -18,7 +18,7 @@ final class PodRunner: Sendable {
     let shared = PodOperation.Shared()
     /// The pod as it is now, with the status as last computed.
     private let shown: Mutex<CoreV1.Pod>
-    /// The pod's object is gone: nobody can write anything of it, nor is the node allowed to ask for it.
+    /// True if the Pod object is gone, so that it cannot be written and the node may no longer ask for it.
     private let isGone = Mutex(false)
     /// Requests resize admission; the outcome comes as an input.
     private let admitResize: @Sendable (PodRunner, CoreV1.Pod) -> Void
@@ -36,15 +36,15 @@ final class PodRunner: Sendable {
         self.admitResize = admitResize
         self.shown = Mutex(pod)
         (self.inputs, self.inbox) = AsyncStream.makeStream()
-        // Before whatever comes of it while it waits to be let in.
+        // The pod is the first input, ahead of any change that arrives while it waits for admission.
         self.inbox.yield(.desired(pod))
     }
 
     private var context: KubeletContext { self.tools.context }
 
-    /// Tells the pod of a fact.
+    /// Sends an input to the pod's machine.
     func send(_ input: PodInput) {
-        // The object that shows a static pod is still there.
+        // A static pod is excluded, because its mirror pod still exists.
         if case .removed = input, !StaticPod.isStatic(self.first) {
             self.isGone.withLock { $0 = true }
             self.statuses.update { $0.vanished() }
@@ -59,8 +59,8 @@ final class PodRunner: Sendable {
     /// terminating: the scheduler has sent others in its place.
     var takesRoom: Bool { !self.isGone.withLock { $0 } && !self.pod.status.isOver }
 
-    /// Runs until the pod is gone for good, or the task is cancelled; what runs then goes on running. A pod that is
-    /// refused fails before anything of it begins.
+    /// Runs until the pod is fully removed or the task is cancelled; cancellation leaves its containers running. A
+    /// refused pod fails before anything of it is started.
     func run(refusal: PodEnd?) async {
         var work = GuardedWork(pod: self.first)
         var machine = work.run { PodMachine(pod: self.first, node: self.context.node, now: self.context.clock.now()) }
@@ -85,7 +85,7 @@ final class PodRunner: Sendable {
         if machine.isFinished { await self.release() }
     }
 
-    /// Gets the pod what nobody else may have, or else ends it before it begins.
+    /// Allocates the pod's exclusive CPUs and devices, or rejects the pod if that fails.
     private func admit() async {
         let isGoing = self.first.metadata.deletionTimestamp != nil || self.first.status.isOver
         guard !isGoing else { return }
@@ -93,7 +93,7 @@ final class PodRunner: Sendable {
         await self.tools.cgroups?.admit(self.first)
     }
 
-    /// Gives back what the pod had to itself.
+    /// Releases the pod's exclusive CPUs and devices, and its weight in the QoS cgroup.
     private func release() async {
         await self.tools.resources?.release(uid: self.uid)
         await self.tools.cgroups?.release(uid: self.uid)
@@ -106,7 +106,7 @@ final class PodRunner: Sendable {
         case .admitResize(let pod): self.admitResize(self, pod)
         case .wake(let at): self.wake(at: at, in: &group)
         default:
-            // A probe that is kept waiting on this side says nothing of its container.
+            // Probes have high priority, because a delay in the kubelet says nothing about the container.
             let priority: TaskPriority? = if case .probe = action { .high } else { nil }
             group.addTask(priority: priority) {
                 let operation = PodOperation(tools: self.tools, shared: self.shared, snapshot: snapshot)
@@ -115,8 +115,8 @@ final class PodRunner: Sendable {
         }
     }
 
-    /// A sleep that is given up is kept by the system until it would have ended: none is longer than this. The machine
-    /// asks again.
+    /// The longest sleep, because the system keeps a cancelled sleep until it would have ended. After it, the machine
+    /// requests another wake-up.
     private static let sleepMax = Duration.seconds(60)
 
     private func wake(at due: Instant, in group: inout DiscardingTaskGroup) {
@@ -140,10 +140,10 @@ final class PodRunner: Sendable {
 
     // MARK: Status
 
-    /// Has the status written where the API server's differs, once the machine has taken in what others said there.
+    /// Passes the API server's status and the machine's to the status writer, after the machine has handled `input`.
     private func compareStatus(_ machine: PodMachine, after input: PodInput) {
         self.statuses.update { manager in
-            // A static pod is shown by its mirror.
+            // A static pod's status is compared with its mirror pod instead.
             if case .desired(let pod) = input, !StaticPod.isStatic(pod), !self.isGone.withLock({ $0 }) {
                 manager.observe(pod)
             }

@@ -2,11 +2,11 @@ internal import Core
 internal import KubernetesAPI
 internal import Synchronization
 
-/// The service-account tokens of one pod: asked for once, and again when their time comes or the clock was set.
+/// The service account tokens of one pod. Each is cached until it is due for renewal or the clock is stepped.
 final class PodTokens: Sendable {
     private struct Known {
         var token: PayloadBuilder.Token
-        /// Of the clock when the token was issued.
+        /// The wall clock's lead over the steady clock when the token was issued.
         var lead: Duration
     }
 
@@ -22,7 +22,7 @@ final class PodTokens: Sendable {
         }
     }
 
-    /// - Parameter ask: gets a new one.
+    /// - Parameter ask: requests a new token.
     func token(
         _ projection: CoreV1.ServiceAccountTokenProjection,
         _ clock: ClockWatcher,

@@ -3,7 +3,7 @@ internal import Wire
 
 /// Reads the credentials of registries from a pull secret. Pure.
 enum PullSecret {
-    /// Those for the registry of an image, from a secret in either of Docker's formats.
+    /// Returns the credentials for an image's registry, from a Secret in either of Docker's formats.
     static func find(in data: [String: [UInt8]], for image: String) -> [CRI.AuthConfig] {
         let auths: JSONObject?
         if let bytes = data[".dockerconfigjson"] {
@@ -29,7 +29,7 @@ enum PullSecret {
         }
     }
 
-    /// `nginx` comes from Docker's registry, `host:5000/x` from the host.
+    /// Returns an image's registry: `docker.io` for `nginx`, and `host:5000` for `host:5000/x`.
     static func host(of image: String) -> String {
         let parts = image.split(separator: "/", maxSplits: 1)
         guard parts.count == 2, let first = parts.first,

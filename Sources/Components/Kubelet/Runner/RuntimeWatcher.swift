@@ -5,8 +5,8 @@ internal import Logging
 internal import RPC
 internal import Wire
 
-/// Tells pods when something of theirs changes in the runtime: by its stream of events where it has one, by asking once
-/// a second where it has not. Now and then it asks anyway, in case an event was lost.
+/// Notifies pods of changes in the runtime (the PLEG). It follows the runtime's event stream if there is one, and
+/// otherwise polls once a second. It also relists periodically, in case an event was lost.
 struct RuntimeWatcher: Sendable {
     let cri: CRIClient
     let pods: PodManager
@@ -46,7 +46,7 @@ struct RuntimeWatcher: Sendable {
             }
             group.addTask {
                 var seen = seen
-                // Soon once more: the stream may begin a moment later than the first look.
+                // The second relist comes soon, because the stream may start a moment after the first.
                 var interval = Self.pollInterval
                 while !Task.isCancelled {
                     await self.check(&seen)
@@ -61,7 +61,7 @@ struct RuntimeWatcher: Sendable {
         }
     }
 
-    /// Some runtimes do not name the pod of what is gone: then everything is looked at.
+    /// Passes an event to its pod. Some runtimes name no pod for a removed container, which triggers a full relist.
     private func pass(on event: CRI.ContainerEventResponse, _ doubt: WakeupSignal) {
         let uid = event.podSandboxStatus.metadata.uid
         guard !uid.isEmpty else { return doubt.signal() }
@@ -76,7 +76,7 @@ struct RuntimeWatcher: Sendable {
         self.pods.runtimeChanged(uid: uid, step.map { RuntimeEvent(id: event.containerId, step: $0) })
     }
 
-    /// Compares what the runtime holds with what it held, and tells the pods where there is a difference.
+    /// Lists all sandboxes and containers, and notifies the pods whose state has changed since the last relist.
     private func check(_ seen: inout [String: Set<String>]) async {
         do throws(CRIError) {
             var now: [String: Set<String>] = [:]

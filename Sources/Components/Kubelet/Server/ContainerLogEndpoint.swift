@@ -41,7 +41,7 @@ struct ContainerLogEndpoint {
     }
 }
 
-/// Decides which run of a container a log is asked of. Pure.
+/// Decides which instance of a container a log request refers to. Pure.
 enum ContainerLogChoice {
     /// The restart count of the run whose log is to be read.
     /// - Throws: `OperationError` with Kubernetes' words when there is none yet.
@@ -54,7 +54,7 @@ enum ContainerLogChoice {
             guard status.lastState.terminated != nil else {
                 throw OperationError("previous terminated container \(quoted) not found")
             }
-            // One that waits to be restarted still has the number of the run that ended.
+            // A container that waits for a restart still has the restart count of the instance that ended.
             return status.state.waiting != nil ? status.restartCount : max(1, status.restartCount) - 1
         }
         if status.state.running != nil || status.state.terminated != nil || status.lastState.terminated != nil {

@@ -1,11 +1,11 @@
 internal import Logging
 internal import Transport
 
-/// Tells anybody on the node whether the kubelet lives, without certificates: for probes of whoever started it.
+/// The kubelet's unauthenticated plain HTTP `/healthz` server, for probes by the process that supervises it.
 struct HealthServer: Sendable {
     private let server: HTTPServer
 
-    /// Nil when there is to be none.
+    /// Returns nil if no health port is configured.
     init?(_ configuration: Kubelet.Configuration, logger: Logger) throws {
         guard let port = configuration.healthzPort else { return nil }
         self.server = try HTTPServer(

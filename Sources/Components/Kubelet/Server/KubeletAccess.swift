@@ -13,7 +13,7 @@ final class KubeletAccess: Sendable {
     /// The decision on a request.
     enum Decision: Equatable, Sendable {
         case allowed
-        /// Nobody whom this kubelet knows.
+        /// The request is not authenticated.
         case unauthorized
         case forbidden(String)
         /// The access check itself failed.
@@ -34,13 +34,13 @@ final class KubeletAccess: Sendable {
         $0.username = "system:anonymous"
         $0.groups = ["system:unauthenticated"]
     }
-    /// The API server itself and its owners need no review, which would come back here as another request to it.
+    /// The API server and `system:masters` need no review, which would only be another request to the API server.
     private static let trustedNames: Set<String> = ["kube-apiserver", "kube-apiserver-kubelet-client"]
     private static let trustedGroup = "system:masters"
 
     private let nodeName: String
     private let options: Kubelet.AccessOptions
-    /// Nil without an API server: tokens are unknown then.
+    /// Nil without an API server, in which case no token is accepted.
     private let client: KubernetesClient?
     private let clock: any WallClock
     private let logger: Logger
@@ -80,7 +80,7 @@ final class KubeletAccess: Sendable {
     }
 
     private func certified(_ peer: PeerIdentity) -> AuthenticationV1.UserInfo? {
-        // The connection has verified who issued it.
+        // The TLS handshake has already verified the issuer.
         guard let der = peer.certificates.first, let certificate = try? PeerCertificate(der: der),
             certificate.isValid(at: self.clock.now()), certificate.allowsClient, !certificate.commonName.isEmpty
         else { return nil }
@@ -102,7 +102,7 @@ final class KubeletAccess: Sendable {
         if let known = self.state.withLock({ $0.tokens.answer(to: token, at: now) }) { return known }
         do {
             let review = try await client.create(AuthenticationV1.TokenReview { $0.spec.token = token })
-            // What was refused may be accepted in a moment: a token that is too new for the server's cache.
+            // Refusals are not cached, because a token may just be too new for the API server's cache.
             guard review.status.authenticated else { return nil }
             let user = review.status.user
             let end = now + self.options.tokenLifetime
@@ -158,7 +158,7 @@ final class KubeletAccess: Sendable {
 }
 
 extension KubeletAccess {
-    /// Answers that hold for a while. When there are too many, all are forgotten: asking again is only slower.
+    /// A cache of review results with expiry times. When it is full, it is cleared, which only costs more reviews.
     struct ReviewCache<Key: Hashable & Sendable, Answer: Sendable>: Sendable {
         private static var entriesMax: Int { 4096 }
 
@@ -182,7 +182,7 @@ struct RequestAttributes: Hashable, Sendable {
     /// The node's subresource.
     var subresource: String
 
-    /// Paths below `/stats`, `/metrics`, `/logs` and `/checkpoint` are parts of their own, all others are `proxy`.
+    /// Paths below `/stats`, `/metrics`, `/logs` and `/checkpoint` have their own subresources; all others are `proxy`.
     init(method: String, path: String) {
         self.verb =
             switch method {

@@ -89,7 +89,7 @@ struct KubeletHandler: HTTPHandler {
     }
 
     private func count(_ method: String, _ target: RequestTarget) {
-        // Only paths that there are: others would be as many as anybody likes.
+        // Only known paths become labels, or a client could create any number of series.
         let first = target.segments.first ?? ""
         let known: Set<String> = [
             "attach", "configz", "containerLogs", "csi", "exec", "healthz", "logs", "metrics", "pods", "portForward",

@@ -6,11 +6,11 @@ internal import NIOCore
 internal import Transport
 internal import Wire
 
-/// The kubelet's own server: logs, pods, health, usage. Who may ask for what, `KubeletAccess` decides.
+/// The kubelet's HTTPS server for logs, pods, health and usage. `KubeletAccess` decides who may request what.
 final class KubeletServer: Sendable {
     private let server: HTTPServer
 
-    /// A server that shows a certificate.
+    /// Creates a server with the given serving certificate.
     init(
         port: Int,
         certificate: RenewableCertificate,

@@ -4,21 +4,21 @@ internal import KubernetesClient
 internal import Logging
 internal import Transport
 
-/// The kubelet's server with the certificate it was given or makes itself; or, where the API server is to sign one, as
-/// soon as there is one. New connections always see the newest.
+/// Runs the kubelet's server with a configured, self-signed or requested serving certificate. With a requested one, the
+/// server starts once it is issued. New connections always get the newest certificate.
 struct KubeletServing: Sendable {
     private static let renewalInterval = Duration.seconds(3600)
 
     private let port: Int
     private let server: KubeletServer?
-    /// Issues the certificate anew that the kubelet signs itself, where it is time for that.
+    /// Reissues the self-signed certificate if it is due; nil for other kinds of certificate.
     private let renew: (@Sendable () throws -> Void)?
     private let requested: (manager: CertificateManager, pairs: AsyncStream<KeyPair>)?
     private let make: @Sendable (RenewableCertificate) throws -> KubeletServer
     private let clock: any WallClock
     private let logger: Logger
 
-    /// Nil when the kubelet is to serve nothing.
+    /// Returns nil if the server is disabled, or has no source for a certificate.
     init?(context: KubeletContext, provider: StatsProvider, pods: PodManager, client: KubernetesClient?) throws {
         let configuration = context.configuration
         guard let port = configuration.port else { return nil }
@@ -80,7 +80,7 @@ struct KubeletServing: Sendable {
         }
     }
 
-    /// Serves from the first certificate on, with each that follows.
+    /// Starts the server with the first certificate, and switches to each later one.
     private func serve(_ pairs: AsyncStream<KeyPair>) async throws {
         guard let first = await pairs.first(where: { _ in true }) else { return }
         let certificate = RenewableCertificate(first)
@@ -94,7 +94,7 @@ struct KubeletServing: Sendable {
 
     // MARK: Certificates
 
-    /// One that is signed on request by the cluster's authority.
+    /// Returns the manager that requests serving certificates from the cluster's CA, and the stream of certificates.
     private static func request(
         from client: KubernetesClient,
         in directory: String,
@@ -115,7 +115,7 @@ struct KubeletServing: Sendable {
         return (manager, pairs)
     }
 
-    /// One that nobody vouches for; made anew when a third of its year is left.
+    /// Returns a self-signed certificate. It is valid for a year, and is reissued when a third of that is left.
     private static func selfSigned(in directory: String, _ context: KubeletContext) throws -> KeyPair {
         let (certificate, key) = ("\(directory)/kubelet.crt", "\(directory)/kubelet.key")
         let now = context.clock.now()

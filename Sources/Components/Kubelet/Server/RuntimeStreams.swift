@@ -3,7 +3,7 @@ internal import Logging
 internal import Synchronization
 internal import Transport
 
-/// Clients for the streaming servers that the runtime's URLs name: nearly always one. State: `Mutex`.
+/// The HTTP clients for the runtime's streaming servers, of which there is nearly always one. State: `Mutex`.
 final class RuntimeStreams: Sendable {
     private static let clientsMax = 8
 
@@ -14,7 +14,7 @@ final class RuntimeStreams: Sendable {
         self.logger = logger
     }
 
-    /// Carries a request to the URL that the runtime gave for it, and back what comes of it.
+    /// Proxies a request to the streaming URL that the runtime returned for it.
     func forward(_ url: String, request: HTTPServerRequest, response: HTTPResponseWriter) async throws {
         guard let target = HTTPURL(url), !target.isSecure else {
             throw OperationError("the runtime's streaming URL \(url) cannot be used")
@@ -36,7 +36,7 @@ final class RuntimeStreams: Sendable {
             if let client = clients[endpoint] { return (client, []) }
             var options = HTTPClientOptions()
             options.version = .http1
-            // Each upgraded connection is one; how many there may be decides the server in front.
+            // Each upgraded stream takes a connection. The server in front decides how many streams there may be.
             options.connectionsMax = 10_000
             let client = try HTTPClient(endpoint: endpoint, options: options, logger: self.logger)
             // A runtime that was restarted has another port; the clients of old ones are of no more use.

@@ -4,7 +4,7 @@ internal import RPC
 internal import Transport
 internal import Wire
 
-/// Exec, attach and port-forward: asks the runtime where they are served and carries the connection there.
+/// Serves exec, attach and port-forward: asks the runtime for a streaming URL and proxies the connection there.
 ///
 /// The paths are `/exec/{namespace}/{pod}/{container}` and `/exec/{namespace}/{pod}/{uid}/{container}`, the same for
 /// `attach` and `run`, and `/portForward/{namespace}/{pod}` with or without a uid.
@@ -40,7 +40,7 @@ struct StreamEndpoint {
         }
     }
 
-    /// Runs a command to its end and answers what it wrote.
+    /// Runs a command to completion and responds with its output.
     func run(_ target: RequestTarget, _ response: HTTPResponseWriter) async throws {
         guard let pod = self.pod(target) else {
             return try await KubeletHandler.reply(response, status: 404, text: "pod does not exist\n")
@@ -97,7 +97,7 @@ struct StreamEndpoint {
                 }
             )
         }
-        // The container has a terminal or has none, whatever is asked for.
+        // The container's spec decides whether there is a TTY, whatever the request asks for.
         let terminal = pod.spec.allContainers.first { $0.name == name }?.tty ?? options.terminal
         return try await self.context.cri.attach(
             CRI.AttachRequest {
@@ -144,7 +144,7 @@ extension StreamEndpoint {
         var error: Bool
         var terminal: Bool
 
-        /// Nil when it wants none. A terminal has no error stream.
+        /// Returns nil if the request asks for no stream. With a TTY there is no separate stderr.
         init?(_ target: RequestTarget) {
             self.command = target.all("command")
             self.input = target.query["input"] == "1"

@@ -5,11 +5,11 @@ internal import RPC
 internal import Transport
 internal import Wire
 
-/// `POST /csi/METHOD`: passes a call of the control plane on to the Controller service of the local volume driver, so
-/// that a node needs no right to claims and volumes. Messages are protobuf in base64, in JSON with the gRPC status.
+/// `POST /csi/METHOD`: forwards a call from the control plane to the Controller service of the local volume driver, so
+/// that a node needs no permissions on PVCs and PVs. Messages are protobuf in base64, in JSON with the gRPC status.
 struct VolumeDriverEndpoint: Sendable {
     private static let bodyBytesMax = 1 << 20
-    /// The driver goes on with a longer operation, and its caller asks again.
+    /// The timeout of a call. The driver continues a longer operation, and the caller retries.
     private static let timeout = Duration.seconds(10)
 
     let drivers: CSIDrivers?

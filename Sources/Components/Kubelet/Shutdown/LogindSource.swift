@@ -26,7 +26,7 @@ struct LogindSource: ShutdownSource {
 
     func follow(_ handle: @escaping @Sendable (Bool) async -> Void) async throws {
         await self.extendDelay()
-        // One lock is good for one shutdown: logind goes on when it is let go.
+        // An inhibitor lock serves one shutdown: logind proceeds when it is released.
         while !Task.isCancelled { try await self.followOnce(handle) }
     }
 
@@ -55,7 +55,7 @@ struct LogindSource: ShutdownSource {
             for try await line in execution.standardOutput.strings() {
                 guard let isBeginning = Self.isBeginning(line) else { continue }
                 await handle(isBeginning)
-                // Both processes end, and with them the lock.
+                // Once a shutdown is handled, both processes are terminated, which releases the lock.
                 guard isBeginning else { continue }
                 isHandled = true
                 try? execution.send(signal: .terminate, toProcessGroup: true)
@@ -78,7 +78,7 @@ struct LogindSource: ShutdownSource {
 
     // MARK: The longest delay
 
-    /// Logind waits for nobody longer than it is set up to.
+    /// Raises logind's `InhibitDelayMaxSec` if it is shorter than `delay`, because logind never waits longer.
     private func extendDelay() async {
         let bus = SystemBus(busctlPath: self.busctlPath)
         do {

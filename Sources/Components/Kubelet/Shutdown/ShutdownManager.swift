@@ -42,7 +42,7 @@ struct ShutdownManager: Sendable {
         for step in plan.steps { await self.end(step) }
     }
 
-    /// Ends pods and waits for them, but no longer than they have.
+    /// Terminates the pods of one step and waits for them, at most for the step's time limit.
     private func end(_ step: ShutdownPlan.Step) async {
         for uid in step.graces.keys.sorted() {
             let end = PodEnd(
@@ -64,14 +64,15 @@ struct ShutdownManager: Sendable {
     }
 }
 
-/// In which order pods end when the node shuts down: the least important first, all of one period together. Pure.
+/// The order in which pods are terminated at node shutdown: lowest priority first, and all pods of one period together.
+/// Pure.
 struct ShutdownPlan: Equatable {
     static let reason = "Terminated"
     static let message = "Pod was terminated in response to imminent node shutdown."
 
     /// Pods that end together.
     struct Step: Equatable {
-        /// By uid, how long each may take; a pod that wants less gets less.
+        /// Each pod's grace period, by UID: that of the shutdown period, or the pod's own if it is shorter.
         var graces: [String: Duration]
         /// The timeout for all of these pods to terminate.
         var limit: Duration
@@ -79,7 +80,7 @@ struct ShutdownPlan: Equatable {
 
     let steps: [Step]
 
-    /// - Parameter periods: in the order of their priorities, each of another. Pods below the first go with it.
+    /// - Parameter periods: by strictly ascending priority. Pods below the lowest priority belong to the first period.
     init(_ pods: [CoreV1.Pod], _ periods: [ShutdownPeriod]) {
         var graces = [[String: Duration]](repeating: [:], count: periods.count)
         for pod in pods where !pod.status.isOver && !periods.isEmpty {

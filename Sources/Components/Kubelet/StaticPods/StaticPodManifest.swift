@@ -33,7 +33,7 @@ enum StaticPodManifest {
         let seconds = now.secondsSinceEpoch
         pod.metadata.annotations["kubernetes.io/config.seen"] = TimeText.encode(seconds: seconds)
         pod.spec.nodeName = nodeName
-        // Nothing drives a static pod from its node.
+        // This toleration keeps taints from evicting a static pod.
         pod.spec.tolerations.append(
             CoreV1.Toleration {
                 $0.operator = "Exists"
@@ -62,7 +62,7 @@ enum StaticPodManifest {
         return mirror
     }
 
-    /// FNV-1a of 128 bits as two of 64 with different beginnings, in hexadecimal: the form of a static pod's uid.
+    /// Returns a static pod's UID: a 128-bit hexadecimal hash, made of two 64-bit FNV-1a hashes with different seeds.
     private static func hash(_ bytes: [UInt8]) -> String {
         var low: UInt64 = 0xcbf2_9ce4_8422_2325
         var high: UInt64 = 0x6c62_272e_07bb_0142

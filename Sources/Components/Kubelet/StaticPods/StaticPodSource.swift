@@ -5,7 +5,7 @@ internal import Linux
 internal import Logging
 internal import Wire
 
-/// Runs the pods of the manifest directory, and shows them to the API server by mirrors.
+/// Runs the pods of the manifest directory, and publishes their mirror pods to the API server.
 final class StaticPodSource: Sendable {
     private let path: String
     private let context: KubeletContext
@@ -38,7 +38,7 @@ final class StaticPodSource: Sendable {
         }
     }
 
-    /// Starts what is new and ends what is gone.
+    /// Starts the pods of new manifests, and terminates the pods whose manifests are gone.
     @discardableResult
     func scan(_ complaints: inout Set<String>) async -> [CoreV1.Pod] {
         let (directory, nodeName, now) = (self.path, self.context.node.name, self.context.clock.now())
@@ -102,7 +102,7 @@ final class StaticPodSource: Sendable {
                 let options = DeleteOptions(uid: mirror.metadata.uid, gracePeriodSeconds: 0)
                 try await client.delete(CoreV1.Pod.self, namespace: namespace, name: name, options)
             } catch let error as StatusError where error.isNotFound {
-                // It is made below.
+                // The mirror pod is created below.
             }
             let node: CoreV1.Node = try await client.get(name: self.context.node.name)
             self.adopt(try await client.create(StaticPodManifest.mirror(of: pod, node: node)), of: pod, cluster)

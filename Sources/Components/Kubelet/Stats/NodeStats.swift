@@ -5,7 +5,7 @@ internal import Wire
 
 /// The node's part of `/stats/summary`.
 struct NodeStats {
-    /// By which its rate is known.
+    /// The node's key in `UsageRates`.
     static let name = "node"
 
     let context: KubeletContext
@@ -49,7 +49,7 @@ struct NodeStats {
         return .object(node)
     }
 
-    /// The machine's interfaces, but not its own ends of containers' and not the one to itself.
+    /// Returns the machine's network interfaces, without loopback and the host side of containers' interfaces.
     static func interfaces(_ text: String) -> [NetworkCounters] {
         NetworkCounters.all(text).filter { interface in
             !["lo", "veth", "docker"].contains { interface.name.hasPrefix($0) }

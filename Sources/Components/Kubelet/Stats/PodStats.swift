@@ -70,7 +70,7 @@ struct PodStats {
         ]
     }
 
-    /// As the runtime says it, if it does.
+    /// Returns the CPU usage in nanocores: the runtime's value if it reports one, or else a computed rate.
     private func rate(of name: String, _ usage: CRI.CpuUsage, since start: Instant) -> UInt64 {
         guard usage.usageNanoCores.value == 0 else { return usage.usageNanoCores.value }
         return self.provider.rates.rate(
@@ -81,7 +81,7 @@ struct PodStats {
         )
     }
 
-    /// The volumes that hold something of the pod; those on the node's disk count to what it uses there.
+    /// Returns the stats of the pod's volumes, except hostPath ones. Disk-backed emptyDir usage is added to `used`.
     private func volumes(_ system: FileSystemUsage?, _ used: inout DirectoryUsage) async -> [JSONValue] {
         var volumes: [JSONValue] = []
         for volume in self.pod.spec.volumes {
@@ -90,7 +90,7 @@ struct PodStats {
             let own = await self.provider.usage(ofVolumeAt: place, self.pod) ?? system
             var fields: JSONObject
             if let claim = source.persistentVolumeClaim {
-                // A disk of its own: a walk through it would take too long.
+                // A PVC is reported as a whole file system, because walking it would take too long.
                 fields = own.map(self.fields.files) ?? [:]
                 fields["pvcRef"] = [
                     "name": .string(claim.claimName), "namespace": .string(self.pod.metadata.namespace),

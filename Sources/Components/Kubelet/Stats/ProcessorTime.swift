@@ -2,7 +2,7 @@ internal import Linux
 
 /// The machine's CPU time since boot, from /proc/stat (proc(5)).
 struct ProcessorTime: Hashable, Sendable {
-    /// Ticks of its clock a second, the same on every architecture.
+    /// The length of a clock tick in /proc/stat, which is the same on every architecture.
     private static let nanosecondsPerTick = 10_000_000.0
 
     /// All processors' time together, without what they spent idle or waiting.
@@ -10,7 +10,7 @@ struct ProcessorTime: Hashable, Sendable {
     /// The boot time, in seconds since 1970.
     var startedAt: Int64
 
-    /// Nil when the text is another.
+    /// Parses the text of /proc/stat; returns nil if it is malformed.
     init?(_ text: String) {
         let lines = text.split(separator: "\n").map { $0.split(separator: " ") }
         let ticks = (lines.first?.dropFirst() ?? []).compactMap { Double($0) }
@@ -22,6 +22,6 @@ struct ProcessorTime: Hashable, Sendable {
         self.startedAt = start
     }
 
-    /// As it is now; nil when the kernel does not tell. Blocking.
+    /// Reads the current value; nil if the kernel does not report it. Blocking.
     static func read() -> ProcessorTime? { Files.line("/proc/stat").flatMap(ProcessorTime.init) }
 }

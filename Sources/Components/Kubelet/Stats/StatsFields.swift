@@ -25,7 +25,7 @@ struct StatsFields {
 
     func memory(_ usage: CRI.MemoryUsage) -> JSONValue {
         var fields: JSONObject = ["time": self.time]
-        // Nothing is said of what is left where there is no limit.
+        // `availableBytes` is omitted if there is no memory limit.
         if usage.underlying.has(3) { fields["availableBytes"] = Self.number(usage.availableBytes.value) }
         fields["usageBytes"] = Self.number(usage.usageBytes.value)
         fields["workingSetBytes"] = Self.number(usage.workingSetBytes.value)
@@ -51,7 +51,7 @@ struct StatsFields {
         return fields
     }
 
-    /// All of a file system.
+    /// Returns the stats of a whole file system.
     func files(_ system: FileSystemUsage) -> JSONObject {
         self.files(
             bytes: system.capacityBytes - min(system.availableBytes, system.capacityBytes),
@@ -60,7 +60,7 @@ struct StatsFields {
         )
     }
 
-    /// Nil where there are no interfaces.
+    /// Returns the network stats; nil if there are no interfaces.
     func network(_ interfaces: [NetworkCounters]) -> JSONValue? {
         guard !interfaces.isEmpty else { return nil }
         func fields(_ interface: NetworkCounters) -> JSONObject {
@@ -71,7 +71,7 @@ struct StatsFields {
             ]
         }
         var all: JSONObject = ["time": self.time]
-        // The first Ethernet is shown for the whole, as ever.
+        // By convention, the top-level fields are those of `eth0`.
         let main = interfaces.first { $0.name == "eth0" }.map(fields) ?? ["name": ""]
         for member in main.members { all[member.key] = member.value }
         all["interfaces"] = .array(interfaces.map { .object(fields($0)) })

@@ -1,8 +1,8 @@
 internal import Core
 internal import Synchronization
 
-/// Turns counts of processor time into rates: each over the time since the look before, or, at the first look, since
-/// its owner began. State: `Mutex`.
+/// Converts cumulative CPU time to rates. A rate covers the time since the previous sample or, for the first sample,
+/// since its container, pod or node started. State: `Mutex`.
 final class UsageRates: Sendable {
     private struct Sample {
         var at: Instant
@@ -11,17 +11,17 @@ final class UsageRates: Sendable {
         var rate: UInt64
     }
 
-    /// Several readers must not make the time that they look at short.
+    /// The shortest time between samples, so that several readers do not shrink the window that a rate covers.
     private static let windowMin = Duration.seconds(5)
 
     private let samples = Mutex<[String: Sample]>([:])
 
-    /// Nanocores: billionths of a processor.
+    /// Returns the CPU usage in nanocores (billionths of a CPU).
     /// - Parameters:
-    ///   - name: whose time it is: a container's id, a pod's uid, `node`.
-    ///   - nanoseconds: all its time on processors.
-    ///   - age: how long it has been there.
-    ///   - now: of the steady clock.
+    ///   - name: a container's ID, a pod's UID, or `node`.
+    ///   - nanoseconds: its cumulative CPU time.
+    ///   - age: the time since it started.
+    ///   - now: the time on the steady clock.
     func rate(of name: String, nanoseconds: UInt64, age: Duration, now: Instant) -> UInt64 {
         self.samples.withLock { samples in
             let known = samples[name]
@@ -34,7 +34,7 @@ final class UsageRates: Sendable {
         }
     }
 
-    /// Forgets who is gone.
+    /// Drops the samples of all other names.
     func keep(only names: Set<String>) {
         self.samples.withLock { samples in samples = samples.filter { names.contains($0.key) } }
     }

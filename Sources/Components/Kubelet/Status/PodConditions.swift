@@ -10,10 +10,10 @@ struct PodConditions {
 
     private static let owned = ["PodReadyToStartContainers", "Initialized", "Ready", "ContainersReady", "PodScheduled"]
 
-    /// The condition of a pod that somebody ends for reasons that are not its own.
+    /// The condition type of a pod that is terminated by a disruption, such as an eviction.
     static let disruption = "DisruptionTarget"
 
-    /// That condition, of a pod that the kubelet ends.
+    /// Returns the `DisruptionTarget` condition for a pod that the kubelet terminates.
     static func disrupted(_ message: String, at moment: Instant) -> CoreV1.PodCondition {
         CoreV1.PodCondition {
             $0.type = Self.disruption

@@ -3,7 +3,7 @@ internal import KubernetesAPI
 extension CoreV1.PodStatus {
     var hasTerminalPhase: Bool { ["Succeeded", "Failed"].contains(self.phase) }
 
-    /// Nothing of the pod runs any more, nor will.
+    /// True if the pod has a terminal phase and none of its containers is running.
     var isOver: Bool {
         self.hasTerminalPhase && self.allContainerStatuses.allSatisfy { $0.state.running == nil }
     }

@@ -2,7 +2,7 @@ internal import Core
 internal import KubernetesAPI
 internal import Wire
 
-/// Computes a pod's status from what is wanted, what was observed and what stands in the way. Pure.
+/// Computes a pod's status from its spec, its observed state and its containers' waiting reasons. Pure.
 struct PodStatusBuilder {
     let pod: CoreV1.Pod
     let initContainers: [CoreV1.Container]
@@ -12,11 +12,11 @@ struct PodStatusBuilder {
     let observation: PodObservation
     let tracks: [String: ContainerTrack]
     let node: NodeFacts
-    /// The status as last computed: where moments of transitions come from.
+    /// The status as last computed, which supplies the transition times.
     let previous: CoreV1.PodStatus
     /// The reason why the kubelet itself terminated the pod.
     let failure: WaitingReason?
-    /// All containers are through and none comes again.
+    /// True if all containers have exited and none will restart.
     let isOver: Bool
     let isLeaving: Bool
     let now: Instant
@@ -74,7 +74,7 @@ struct PodStatusBuilder {
 
     private static let terminalPhases = ["Succeeded", "Failed"]
 
-    /// A pod is over when its last container is, whatever was decided about it before; and what is over stays so.
+    /// Returns the pod's phase. It becomes terminal only when the last container has exited, and then never changes.
     private func phase(_ status: CoreV1.PodStatus, isInitialized: Bool) -> String {
         if Self.terminalPhases.contains(self.previous.phase) { return self.previous.phase }
         if self.isOver {
@@ -92,7 +92,7 @@ struct PodStatusBuilder {
         status.hostIP = self.node.ips.first ?? ""
         status.hostIPs = self.node.ips.map { ip in CoreV1.HostIP { $0.ip = ip } }
         let ips = self.pod.spec.hostNetwork ? (self.sandbox == nil ? [] : self.node.ips) : self.sandbox?.ips ?? []
-        // The last address stays to be read when the sandbox is gone.
+        // The last addresses stay in the status after the sandbox is gone.
         guard !ips.isEmpty else { return }
         status.podIP = ips[0]
         status.podIPs = ips.map { ip in CoreV1.PodIP { $0.ip = ip } }
@@ -114,7 +114,7 @@ struct PodStatusBuilder {
         status.name = container.name
         status.image = container.image
         let track = self.tracks[container.name] ?? ContainerTrack(name: container.name, role: .main)
-        // An ephemeral container has no probes: nothing is said of its start, and it is never ready.
+        // An ephemeral container has no probes, so `started` is left unset and it is never ready.
         if track.role != .ephemeral { status.started = false }
         guard let latest = self.observation.latest(container.name) else {
             return self.statusWithoutContainer(container, status: status, track: track, old: old)
@@ -169,9 +169,9 @@ struct PodStatusBuilder {
         track: ContainerTrack
     ) {
         let terminated = self.terminated(latest)
-        // An init container that is through is as ready as it can be.
+        // An init container that has completed counts as ready.
         if track.role == .initial, latest.exitCode == 0 { status.ready = true }
-        // Of one that is not started again it is told how it ended, not what stood in the way.
+        // A container that will not restart is reported as terminated, not as waiting.
         let comesAgain = self.lifecycle.restarts(container, after: latest)
         if comesAgain, !self.isOver, self.failure == nil, let problem = self.problem(track) {
             status.state.waiting = CoreV1.ContainerStateWaiting {
@@ -184,7 +184,7 @@ struct PodStatusBuilder {
         }
     }
 
-    /// Nothing is known to the runtime: not yet, or no longer.
+    /// Returns the status of a container that the runtime does not have yet, or no longer has.
     private func statusWithoutContainer(
         _ container: CoreV1.Container,
         status: CoreV1.ContainerStatus,
@@ -193,7 +193,7 @@ struct PodStatusBuilder {
     ) -> CoreV1.ContainerStatus {
         var status = status
         if let old {
-            // One that has run and is gone counts as restarted, unless none comes after it.
+            // A container that has run and is gone counts as a restart, unless it will not run again.
             let comesAgain = !old.containerID.isEmpty && !self.isOver && !self.isLeaving
             status.restartCount = comesAgain ? old.restartCount.plus(1) : old.restartCount
             status.lastState = old.state.terminated != nil ? old.state : old.lastState
@@ -206,7 +206,7 @@ struct PodStatusBuilder {
         return status
     }
 
-    /// The final status of a container: nothing waits in a pod that is over.
+    /// Returns a container's final status, because no container may be waiting in a terminated pod.
     private static func ended(_ status: CoreV1.ContainerStatus) -> CoreV1.ContainerStatus {
         var status = status
         if status.state.waiting != nil { status.state = Self.unknownEnd(when: "the pod was terminated") }
@@ -242,7 +242,7 @@ struct PodStatusBuilder {
             $0.reason = container.reason
             if container.reason.isEmpty { $0.reason = container.exitCode == 0 ? "Completed" : "Error" }
             $0.message = container.message
-            // One that could not be started has the epoch there, as from any kubelet.
+            // A container that never started reports the epoch, as in Kubernetes.
             $0.startedAt = MetaV1.Time(container.startedAt ?? Instant(nanosecondsSinceEpoch: 0))
             $0.finishedAt = MetaV1.Time(container.finishedAt ?? container.createdAt)
             $0.containerID = "\(self.node.runtimeName)://\(container.id)"

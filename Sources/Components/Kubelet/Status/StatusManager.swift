@@ -4,12 +4,12 @@ internal import Wire
 
 /// The status manager of one pod: compares the kubelet's status with the API server's and says what to write. Pure.
 ///
-/// The API server's status counts as it was last seen, not as it was last written. So whatever others make of it, and
-/// whichever write is lost, the kubelet's word comes back.
+/// The comparison uses the API server's status as it was last seen, not as it was last written. So the kubelet's status
+/// is restored even if others change it or a write is lost.
 struct StatusManager: Sendable {
     /// The next action to take.
     enum Step: Hashable, Sendable {
-        /// Nothing before one of the two statuses changes.
+        /// There is nothing to do until one of the two statuses changes.
         case wait
         /// Write this object's status; answered by `stored`, `overtaken`, `refused` or `vanished`.
         case write(CoreV1.Pod)
@@ -17,21 +17,21 @@ struct StatusManager: Sendable {
         case delete
     }
 
-    /// The kubelet's word; nil before it has one.
+    /// The status that the kubelet reports; nil until it has computed one.
     private var status: CoreV1.PodStatus?
-    /// The pod's object as last seen: of a static pod, its mirror; nil where there is none.
+    /// The Pod object as last seen, which for a static pod is its mirror pod; nil if there is none.
     private var object: CoreV1.Pod?
-    /// The status that was written last, and the one that the server has since: it may drop what it does not know.
+    /// The status last written, and the status that the server stored for it. The server may drop unknown fields.
     private var answered: (written: CoreV1.PodStatus, stored: CoreV1.PodStatus)?
     private var isDeletionDue = false
 
-    /// The kubelet says this of the pod from now on.
+    /// Sets the status that the kubelet reports for the pod.
     mutating func report(_ status: CoreV1.PodStatus) { self.status = status }
 
     /// The pod is to be deleted once its status is written.
     mutating func requestDeletion() { self.isDeletionDue = true }
 
-    /// The API server has the pod's object so. Views of the past, which the watch shows after a write, are passed over.
+    /// Records the API server's Pod object. Older versions, which the watch may deliver after a write, are ignored.
     mutating func observe(_ object: CoreV1.Pod) {
         if let known = self.object, known.metadata.uid == object.metadata.uid,
             let version = ResourceVersion(object.metadata.resourceVersion),
@@ -42,17 +42,17 @@ struct StatusManager: Sendable {
         self.object = object
     }
 
-    /// The status of `written` was taken; the server has the object as `stored`.
+    /// Records that the server accepted the status of `written` and returned `stored`.
     mutating func stored(_ stored: CoreV1.Pod, for written: CoreV1.Pod) {
         self.answered = (written.status, stored.status)
         self.observe(stored)
     }
 
-    /// Nothing was written, since somebody else had changed the object, which is so now. This holds whatever was seen
-    /// before: a server that was restored from a snapshot counts its versions from there.
+    /// Records the current object after a write conflict. It replaces the known object whatever its resource version,
+    /// because a server that was restored from a snapshot counts its versions from there.
     mutating func overtaken(by object: CoreV1.Pod) { self.object = object }
 
-    /// The server calls the status of `written` invalid: it would do so again.
+    /// Records that the server rejected the status of `written` as invalid, so that the write is not repeated.
     mutating func refused(_ written: CoreV1.Pod) {
         guard let object = self.object else { return }
         self.answered = (written.status, object.status)
@@ -77,7 +77,7 @@ struct StatusManager: Sendable {
         merged.nominatedNodeName = current.nominatedNodeName
         merged.resourceClaimStatuses = current.resourceClaimStatuses
         let others = current.conditions.filter { !PodConditions.isOwn($0.type) }
-        // Whoever disrupts a pod says so, the kubelet as well as others; the first word stands.
+        // Both the kubelet and others may set DisruptionTarget. The condition that was set first is kept.
         let disruption = status.conditions.filter { condition in
             condition.type == PodConditions.disruption && !others.contains { $0.type == condition.type }
         }
@@ -85,7 +85,7 @@ struct StatusManager: Sendable {
         return merged
     }
 
-    /// The order of conditions says nothing, and others' patches change it.
+    /// Compares two statuses, ignoring the order of conditions, which others' patches change.
     private static func isSame(_ left: CoreV1.PodStatus, _ right: CoreV1.PodStatus) -> Bool {
         func sorted(_ status: CoreV1.PodStatus) -> CoreV1.PodStatus {
             var status = status

@@ -10,9 +10,9 @@ internal import Synchronization
 final class StatusWriter: Sendable {
     /// The result of a status write.
     enum Answer: Sendable {
-        /// The server has the object so now.
+        /// The write succeeded, and this is the stored object.
         case stored(CoreV1.Pod)
-        /// Somebody else had changed the object, which is so now; nothing was written.
+        /// The write conflicted with another change, and this is the current object.
         case overtaken(CoreV1.Pod)
         /// There is no such object.
         case vanished
@@ -24,7 +24,7 @@ final class StatusWriter: Sendable {
     private let manager = Mutex(StatusManager())
     private let wakeup = WakeupSignal()
 
-    /// Tells the manager something.
+    /// Updates the status manager, and wakes the writer if there is work.
     func update(_ body: (inout StatusManager) -> Void) {
         let step = self.manager.withLock { manager in
             body(&manager)

@@ -4,9 +4,10 @@ internal import KubernetesAPI
 internal import Linux
 internal import Wire
 
-/// Gives pods that want users of their own (KEP-127) ranges of ids which no other pod has on this machine.
+/// Allocates host ID ranges to pods with their own user namespace (KEP-127). No two pods' ranges overlap.
 ///
-/// A pod's range is noted in its directory, in the form of Kubernetes' kubelet, and free again once that is gone.
+/// A pod's range is recorded in its directory, in the format of Kubernetes' kubelet, and is free again once that
+/// directory is gone.
 struct UserNamespaces: Sendable {
     private static let idsPerPod: UInt32 = 65_536
 
@@ -18,11 +19,11 @@ struct UserNamespaces: Sendable {
 
     init(_ configuration: Kubelet.Configuration) {
         self.directory = "\(configuration.rootDirectory)/pods"
-        // There are no more ids than that.
+        // The number of ranges is limited by the 32-bit ID space.
         self.podsMax = min(UInt32(clamping: configuration.maxPods), .max / Self.idsPerPod - 1)
     }
 
-    /// The users of a pod whose directory is there, as the runtime is told; nil where they are the machine's.
+    /// Returns the CRI user namespace of a pod, whose directory must exist; nil if the pod uses the host's users.
     func namespace(for pod: CoreV1.Pod) async throws -> CRI.UserNamespace? {
         guard pod.spec.hostUsers == false else { return nil }
         let uid = pod.metadata.uid

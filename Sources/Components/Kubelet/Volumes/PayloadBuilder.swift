@@ -19,11 +19,11 @@ struct PayloadBuilder {
 
     let fields: PodFields
     let references: ReferencedObjects
-    /// By the path of the projection.
+    /// The tokens, by the path of their projection.
     var tokens: TextMap<Token> = [:]
     var trustBundles: [CertificatesV1alpha1.ClusterTrustBundle] = []
 
-    /// Throws if files of this size are more than one pod may have.
+    /// Throws if `sizeBytes` exceeds the limit for one pod's volumes.
     static func check(sizeBytes: Int) throws(OperationError) {
         guard sizeBytes > Self.podBytesMax else { return }
         throw OperationError(
@@ -32,7 +32,7 @@ struct PayloadBuilder {
         )
     }
 
-    /// Nil for a volume that is made of something else.
+    /// Returns a volume's files; nil for other volume types.
     func payload(of source: CoreV1.VolumeSource) throws(OperationError) -> VolumePayload? {
         var payload = VolumePayload()
         if let configMap = source.configMap {
@@ -110,7 +110,7 @@ struct PayloadBuilder {
         try Self.add(secret.data, items: items, mode: mode, optional: optional, kind: "secret", to: &payload)
     }
 
-    /// All keys, or those that the items name.
+    /// Adds a file for each key that `items` names, or for every key if `items` is empty.
     private static func add(
         _ data: [String: [UInt8]],
         items: [CoreV1.KeyToPath],

@@ -1,7 +1,8 @@
 internal import KubernetesAPI
 
 extension CoreV1.Pod {
-    /// Refuses a claim that only bears the name of one that is made for the pod: it has somebody else's data.
+    /// Throws if the PVC has the name of one of the pod's generic ephemeral volumes but is not owned by the pod,
+    /// because it then holds somebody else's data.
     func checkOwnership(of claim: CoreV1.PersistentVolumeClaim) throws(OperationError) {
         let isMadeForPod = self.spec.volumes.contains {
             $0.volumeSource.ephemeral != nil && self.claimName(of: $0) == claim.metadata.name

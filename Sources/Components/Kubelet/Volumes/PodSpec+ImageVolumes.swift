@@ -2,7 +2,7 @@ internal import KubernetesAPI
 internal import Wire
 
 extension CoreV1.PodSpec {
-    /// The images that volumes show (KEP-4639), as containers that are never started: so both are had in one way.
+    /// The image volumes (KEP-4639), as pseudo containers that never start, so that all images are pulled the same way.
     var imageVolumes: [CoreV1.Container] {
         self.volumes.compactMap { volume in
             volume.volumeSource.image.map { source in

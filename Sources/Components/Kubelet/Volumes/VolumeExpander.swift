@@ -3,8 +3,8 @@ internal import KubernetesAPI
 internal import Logging
 internal import Wire
 
-/// Makes volumes of running pods larger once their persistent volumes are, where a CSI driver leaves a part of that to
-/// the node: a file system that has to grow, for one.
+/// Expands the volumes of running pods after their PersistentVolumes have grown, if the CSI driver needs a step on the
+/// node, such as growing the file system.
 struct VolumeExpander: Sendable {
     let context: KubeletContext
     let cluster: any PodCluster
@@ -17,7 +17,7 @@ struct VolumeExpander: Sendable {
         "ControllerResizeError", "FileSystemResizePending", "NodeResizeError", "Resizing",
     ]
 
-    /// Looks after them until cancelled.
+    /// Expands volumes periodically until cancelled.
     func run() async {
         while !Task.isCancelled {
             await self.expand()
@@ -54,7 +54,7 @@ struct VolumeExpander: Sendable {
             let has = claim.status.capacity["storage"], let wanted = claim.spec.resources.requests["storage"],
             has.amount < wanted.amount
         else { return }
-        // It is the volume that says how far its controller has come.
+        // The PersistentVolume's capacity shows how far the controller's expansion has got.
         let persistent = try await self.cluster.volume(ofClaim: name, for: pod)
         guard let size = persistent.spec.capacity["storage"], has.amount < size.amount,
             let volume = CSIVolume(persistent, isReadOnly: false)
@@ -68,7 +68,7 @@ struct VolumeExpander: Sendable {
         claim.status.capacity["storage"] = size
         claim.status.conditions.removeAll { Self.conditions.contains($0.type) }
         claim.status.allocatedResourceStatuses["storage"] = nil
-        // When another has written meanwhile, the driver is asked once more, which does no harm.
+        // After a write conflict the driver is called again, which does no harm.
         try await self.cluster.writeStatus(of: claim)
         let message = "MountVolume.NodeExpandVolume succeeded \(subject) \(self.context.node.name)"
         self.cluster.record(.normal("FileSystemResizeSuccessful", message), about: pod)

@@ -4,20 +4,20 @@ internal import KubernetesAPI
 internal import Linux
 internal import Wire
 
-/// Makes and removes the volumes of one pod. Blocking; every function may be repeated.
+/// Sets up and tears down the volumes of one pod. Blocking; every function is idempotent.
 struct VolumeMounter {
     let pod: CoreV1.Pod
     let paths: PodPaths
     let system: any SystemCalls
     /// The PersistentVolumes bound to the pod's claims, by the pod's volume names.
     var persistent: [String: CoreV1.PersistentVolume] = [:]
-    /// The pod is new here: volumes that outlive it are still to be given to its group.
+    /// True if the pod is new on this node, so that its `fsGroup` must still be applied to persistent volumes.
     var isFirst = false
     /// The paths of volumes that another mounter has mounted, by name.
     var mounted: [String: String] = [:]
 
-    /// Makes all volumes, or brings those there are up to date.
-    /// - Returns: where each one is on the host, by its name.
+    /// Sets up all volumes, or updates those that exist.
+    /// - Returns: the host path of each volume, by name.
     func mount(_ payloads: PayloadBuilder) throws(OperationError) -> [String: String] {
         var places: [String: String] = [:]
         do throws(SyscallError) {
@@ -26,7 +26,7 @@ struct VolumeMounter {
             throw OperationError("failed to create pod directory: \(error)")
         }
         var payloadBytes = 0
-        // Images are the runtime's to mount.
+        // The runtime mounts image volumes.
         for volume in self.pod.spec.volumes where volume.volumeSource.image == nil {
             do {
                 places[volume.name] = try self.mount(volume, payloads, payloadBytes: &payloadBytes)
@@ -68,14 +68,14 @@ struct VolumeMounter {
             return hostPath.path
         }
         if let local = source.local {
-            // Nobody makes it here: an empty directory in its place would hide that the disk is missing.
+            // The path is not created, because an empty directory in its place would hide that the disk is missing.
             guard Files.exists(local.path) else { throw OperationError("path \"\(local.path)\" does not exist") }
             return local.path
         }
         throw OperationError("no volume plugin matched name: persistentvolume \"\(volume.metadata.name)\"")
     }
 
-    /// Local volumes, as those of drivers, belong to the pod's group; a path of the host stays as it is.
+    /// Applies the pod's `fsGroup` to a local volume, as is done for CSI volumes. A hostPath is left unchanged.
     private func giveToGroup(_ volume: CoreV1.PersistentVolume, at place: String, isReadOnly: Bool) throws {
         guard let group = self.group, self.isFirst, !isReadOnly, volume.spec.volumeMode != "Block",
             volume.spec.persistentVolumeSource.local != nil
@@ -119,7 +119,7 @@ struct VolumeMounter {
         } else if isNew {
             try directory.setAccess(mode: 0o777)
         }
-        // Opened again, for the file system that may have been mounted on it.
+        // The directory is opened again, because a file system may have been mounted on it.
         if let group = self.group { try root.makeDirectory(path).setAccess(mode: 0o2777, group: group) }
         return path
     }
@@ -143,7 +143,7 @@ struct VolumeMounter {
         return here.device != above.device
     }
 
-    /// Lets go of the parts of volumes that containers saw: whoever has mounted a volume can only then take it down.
+    /// Unmounts the `subPath` bind mounts. This must happen before the volumes themselves can be unmounted.
     func unmountParts() throws(OperationError) {
         do throws(SyscallError) {
             try self.unmountAll(below: self.paths.subPaths)
@@ -153,14 +153,14 @@ struct VolumeMounter {
     }
 
     private func unmountAll(below directory: String) throws(SyscallError) {
-        // Most pods have no parts, and the list of all mounts is long.
+        // Most pods have no subpaths, and reading the mount table is slow.
         guard Files.exists(directory) else { return }
         for entry in try self.system.mountTable().entries.reversed() where entry.target.hasPrefix(directory + "/") {
             try self.system.unmount(entry.target)
         }
     }
 
-    /// Takes everything of the pod off the host again, its volumes' content included.
+    /// Unmounts everything below the pod's directory and removes the directory, including its volumes' content.
     func unmount() throws(OperationError) {
         do throws(SyscallError) {
             try self.unmountAll(below: self.paths.root)
@@ -204,7 +204,7 @@ enum HugePagesMedium {
 
     static func isOne(_ medium: String) -> Bool { medium == Self.name || medium.hasPrefix(Self.name + "-") }
 
-    /// The option of a hugetlbfs for a pod: the size of its pages, which must be one that the pod asks for.
+    /// Returns the hugetlbfs `pagesize` option for a pod. The size must be one that the pod requests.
     static func mountOption(_ medium: String, of spec: CoreV1.PodSpec) throws(OperationError) -> String {
         let containers = spec.containers + spec.initContainers
         let sizes = Set(

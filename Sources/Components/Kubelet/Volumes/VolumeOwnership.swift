@@ -1,11 +1,11 @@
 internal import Glibc
 internal import Linux
 
-/// Gives a volume's files to a group, which may then read and, as a rule, write all of them. Blocking.
+/// Applies an `fsGroup` to a volume's files: the group may read them all and, unless read-only, write them. Blocking.
 struct VolumeOwnership: Sendable {
     let group: UInt32
     let isReadOnly: Bool
-    /// Nothing is done when the volume itself is the group's already.
+    /// True to do nothing if the volume's root already has the right group and mode (`OnRootMismatch`).
     let onlyOnMismatch: Bool
 
     func apply(to path: String) throws(SyscallError) {
@@ -14,16 +14,16 @@ struct VolumeOwnership: Sendable {
         try self.walk(root, depth: 0)
     }
 
-    /// No name on the way is followed where a link could lead elsewhere: pods may write in here meanwhile.
+    /// The flags that open a file without following a symlink, because pods may change the volume during the walk.
     private static let flags: OpenFlags = [.pathOnly, .noFollow]
 
-    /// AT_EMPTY_PATH, which Glibc's module does not show: the descriptor itself is meant.
+    /// `AT_EMPTY_PATH`, which the Glibc module does not export. It makes a call act on the descriptor itself.
     private static let emptyPath: Int32 = 0x1000
 
-    /// Each level holds a descriptor and a stack frame, and a pod can make any number of levels.
+    /// The depth limit. Each level holds a descriptor and a stack frame, and a pod can create any number of levels.
     private static let depthMax = 512
 
-    /// A directory comes after its content, so that a root which is right means that all is.
+    /// Changes a directory after its content, so that a correct root means that the whole volume is correct.
     private func walk(_ place: Descriptor, depth: Int) throws(SyscallError) {
         let status = try Self.status(place)
         let kind = status.st_mode & S_IFMT

@@ -6,7 +6,7 @@ struct VolumePayload: Hashable, Sendable {
         var mode: UInt32
     }
 
-    /// By path below the volume: `app/config.yaml`.
+    /// The files, by their path within the volume, such as `app/config.yaml`.
     var files: TextMap<File> = [:]
     /// The memory or disk space that the files take, with a page of overhead for each name in their paths.
     var sizeBytes = 0

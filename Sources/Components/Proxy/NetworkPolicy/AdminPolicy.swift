@@ -48,12 +48,12 @@ package struct AdminPolicy: Hashable, Sendable {
 
     let name: String
     let uid: String
-    /// The lower, the earlier.
+    /// The policy's priority. Lower values are evaluated first.
     let priority: Int64
     /// Nil if it cannot be read: the policy then applies to no pod.
     let subject: Pods?
     private(set) var rules: [ParsedPolicy.Direction: [Rule]] = [:]
-    /// The fields that cannot be read, and what holds instead.
+    /// Messages about the fields that cannot be read, and what applies instead.
     private(set) var problems: [String] = []
 
     /// Parses an object of either kind.
@@ -118,7 +118,7 @@ package struct AdminPolicy: Hashable, Sendable {
         value.flatMap { try? LabelSelector(MetaV1.LabelSelector(json: $0.encoded)) }
     }
 
-    /// An entry of `ports` in the words of a NetworkPolicy; empty if it cannot be read.
+    /// Converts an entry of `ports` to NetworkPolicy ports; empty if it cannot be read.
     private static func ports(_ value: JSONValue) -> [NetworkingV1.NetworkPolicyPort] {
         var entries: [JSONValue] = []
         if let name = value["namedPort"] {

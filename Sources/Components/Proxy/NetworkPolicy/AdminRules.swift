@@ -1,20 +1,20 @@
 internal import KubernetesAPI
 
-/// The rules of one tier and direction that apply to a node's pods, in the order in which they are tried.
-/// Policies that select no pod of the node leave no trace in it.
+/// The rules of one tier and direction that apply to a node's pods, in the order in which they are tried. Policies that
+/// select no pod of the node are left out.
 struct AdminRules {
     /// The node's pods that the same rules apply to.
     struct Group {
         let addresses: [PolicyAddress]
         /// Indices of `rules`.
         let rules: RangeSet<Int>
-        /// The pods' named ports, where rules of ingress may mean them.
+        /// The pods' named ports, if any ingress rule uses a port name.
         let declared: [PolicyPorts.Name: [Int]]
     }
 
-    /// The outcome for each port of some rules, of which the first that matches decides.
+    /// The action for each port under a list of rules, of which the first that matches decides.
     struct Decision: Hashable {
-        /// Disjoint.
+        /// The ports of each action. The sets are disjoint.
         var ports: [AdminPolicy.Action: [PolicyPorts.Transport: RangeSet<Int>]] = [:]
         /// The action for all other ports and protocols.
         var otherwise = AdminPolicy.Action.pass
@@ -24,7 +24,7 @@ struct AdminRules {
         }
     }
 
-    /// Their `nodes` are among their `networks`.
+    /// The rules, with the addresses of their `nodes` added to their `networks`.
     private(set) var rules: [AdminPolicy.Rule] = []
     /// For each rule a fingerprint, which stays the same while other policies come and go.
     private(set) var ids: [Int] = []
@@ -77,7 +77,7 @@ struct AdminRules {
         self.rules.indices.filter { self.rules[$0].networks.contains(address) }
     }
 
-    /// The decision for a group on a peer that some rules match, and that has the named ports `declared`.
+    /// Returns the decision for a group and a peer, given the rules that match the peer and the peer's named ports.
     func decision(for group: Group, by matching: some Sequence<Int>, declared: [PolicyPorts.Name: [Int]]) -> Decision {
         var (decision, decided) = (Decision(), [PolicyPorts.Transport: RangeSet<Int>]())
         for index in matching.filter(group.rules.contains).sorted() {
@@ -86,7 +86,7 @@ struct AdminRules {
                 decision.otherwise = rule.action
                 break
             }
-            // A name is the destination's.
+            // A port name is resolved against the destination pod.
             for (transport, numbers) in rule.ports.resolved(by: self.direction == .ingress ? group.declared : declared)
                 .numbers
             {
@@ -99,7 +99,8 @@ struct AdminRules {
         return decision
     }
 
-    /// A namespace that is not known yet has the one label that all have: a rule for all namespaces holds for it.
+    /// True if the selector matches the pod. A namespace that is not known yet counts as having only its
+    /// `kubernetes.io/metadata.name` label, so that a rule for all namespaces applies to it.
     private func selects(_ selector: AdminPolicy.Pods, pod: PolicyPod.Identity) -> Bool {
         let labels = self.inputs.namespaceLabels[pod.namespace] ?? ["kubernetes.io/metadata.name": pod.namespace]
         return selector.namespaces.matches(labels) && selector.pods.matches(pod.labels)

@@ -1,9 +1,10 @@
 internal import Core
 
-/// Writes the chain of one tier of admin policies, for one direction and family. It accepts, drops, or returns for a
-/// Pass and where no rule matches.
+/// Writes the chain of one tier of admin policies, for one direction and family. The chain accepts, drops, or returns
+/// for a Pass and if no rule matches.
 ///
-/// The order of rules is settled here, so that a packet costs three lookups and its ports however many there are.
+/// The order of rules is resolved here, so that a packet costs three lookups and a port match however many rules there
+/// are.
 struct AdminWriter {
     private let rules: AdminRules
     private let words: PolicyWords
@@ -24,13 +25,13 @@ struct AdminWriter {
         let (classes, networks) = (self.peerVerdicts(peers), self.networkVerdicts())
         self.table.collections["\(self.name)-peers"] = .init(mapOf: self.words.verdictsType, classes)
         self.table.collections["\(self.name)-pods"] = .init(mapOf: self.words.verdictsType, networks)
-        // By `goto` a class has the last word on its pods: it knows the networks that they lie in.
+        // A class is entered by `goto`, so its verdict is final. It already covers the networks that its pods lie in.
         self.table.chains[self.name] = .init(rules: [
             "\(self.words.peer) vmap @\(self.name)-peers", "\(self.words.pod) vmap @\(self.name)-pods",
         ])
     }
 
-    /// For each pod that a selector names: the chain of its class, the pods that the same rules match.
+    /// Maps each pod that a selector matches to the chain of its class. A class is the pods that the same rules match.
     private mutating func peerVerdicts(_ pods: [PolicyPod.Identity: [PolicyAddress]]) -> [String: String] {
         var verdicts: [String: String] = [:]
         let hasNetworks = self.rules.rules.contains { !$0.networks.isEmpty }
@@ -67,7 +68,7 @@ struct AdminWriter {
         return name
     }
 
-    /// For each pod of the node: the chain of the networks and nodes that its rules name, if they name any.
+    /// Maps each pod of the node to the chain for the networks and nodes that its rules name, if they name any.
     private mutating func networkVerdicts() -> [String: String] {
         var verdicts: [String: String] = [:]
         let pieces = self.rules.rules.map(\.networks).disjointPieces(of: self.words.family)
@@ -84,7 +85,7 @@ struct AdminWriter {
         return verdicts
     }
 
-    /// Nil for a decision that leaves everything to the next tier.
+    /// Returns the nft verdict for a decision; nil if it leaves everything to the next tier.
     private mutating func verdict(for decision: AdminRules.Decision) -> String? {
         guard !decision.ports.isEmpty else { return decision.otherwise == .pass ? nil : decision.otherwise.verdict }
         if let known = self.verdicts[decision] { return known }
@@ -99,7 +100,7 @@ struct AdminWriter {
 }
 
 extension AdminPolicy.Action {
-    /// The action in nft's word.
+    /// The action as an nft verdict.
     var verdict: String {
         switch self {
         case .allow: "accept"

@@ -18,17 +18,17 @@ package struct AttachedPod: Hashable, Sendable {
     }
 }
 
-/// The meeting place of the container runtime and the `PolicyEnforcer`: the one tells of its sandboxes, and waits
-/// until the other has their rules in the kernel. It outlives restarts of both.
+/// Connects the container runtime and the `PolicyEnforcer`: the runtime reports its sandboxes, and waits until the
+/// enforcer has their rules in the kernel. It outlives restarts of both.
 ///
 /// State: `Mutex`; waiters are signalled after it is released.
 package final class AttachedPods: Sendable {
     /// The sandboxes at one moment.
     struct Snapshot {
         let version: Int
-        /// Oldest first: of two with one address the later one has it.
+        /// The sandboxes, oldest first. If two have the same address, the newer one owns it.
         let all: [AttachedPod]
-        /// The addresses of the new sandboxes that wait.
+        /// The addresses of the new sandboxes that are waiting for their rules.
         let waiting: [IPAddress]
     }
 
@@ -47,12 +47,12 @@ package final class AttachedPods: Sendable {
     private let clock: any WallClock
     private let state = Mutex(State())
 
-    /// No sandbox yet.
+    /// Creates an empty set of sandboxes.
     package init(clock: any WallClock) {
         self.clock = clock
     }
 
-    /// Notes a sandbox that is running already, or with nil the end of one.
+    /// Records a sandbox that is already running, or removes it if `attachment` is nil.
     package func note(_ attachment: AttachedPod?, sandbox id: String) {
         self.state.withLock { state in
             state.version += 1
@@ -61,7 +61,7 @@ package final class AttachedPods: Sendable {
         self.wakeup.signal()
     }
 
-    /// Notes a new sandbox, and returns once the policies hold for it; throws if they do not in time.
+    /// Records a new sandbox, and returns once the policies are enforced for it. Throws on timeout.
     package func admit(_ attachment: AttachedPod, sandbox id: String) async throws {
         let (waiter, deadline) = (WakeupSignal(), self.clock.steady() + Self.timeout)
         let version = self.state.withLock { state in
@@ -103,7 +103,7 @@ package final class AttachedPods: Sendable {
         for waiter in waiters { waiter.signal() }
     }
 
-    /// Keeps the reason to give to sandboxes that wait in vain.
+    /// Records the error to report to sandboxes whose wait times out.
     func didFail(_ error: any Error) {
         self.state.withLock { $0.failure = "\(error)" }
     }

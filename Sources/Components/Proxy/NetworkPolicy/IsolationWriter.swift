@@ -49,7 +49,7 @@ struct IsolationWriter {
         return verdicts
     }
 
-    /// Each piece of the address blocks, with the ports of all that it lies in.
+    /// Splits the address blocks into disjoint ranges, each with the ports of all blocks that contain it.
     private func disjointBlocks(of grants: ParsedPolicy.Grants) -> [(Range<PolicyAddress>, PolicyPorts)] {
         var ranges: [PolicyPorts: [Range<PolicyAddress>]] = [:]
         for case (.addresses(let addresses), let ports) in grants { ranges[ports, default: []] += addresses.ranges }
@@ -59,11 +59,11 @@ struct IsolationWriter {
         }
     }
 
-    /// For each pod that a rule names: the chain of its class, the pods that the same peers match.
+    /// Maps each pod that a rule names to the chain of its class. A class is the pods that the same peers match.
     private mutating func peerVerdicts(_ pods: [PolicyPod.Identity: [PolicyAddress]]) -> [String: String] {
         var verdicts: [String: String] = [:]
         var selectors: [String: [PodIsolation.Selector]] = [:]
-        // A named port in an egress rule with an ipBlock is that of the pods in the block.
+        // A named port in an egress rule with an ipBlock is resolved against the pods in the block.
         let blocks = self.isolation.blocks.filter(\.peer.hasNamedPorts)
         for (pod, addresses) in pods {
             let candidates = selectors[pod.namespace] ?? self.isolation.selectors(in: pod.namespace)

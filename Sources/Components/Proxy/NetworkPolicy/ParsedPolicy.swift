@@ -7,7 +7,7 @@ struct ParsedPolicy: Hashable, Sendable {
         case ingress, egress
     }
 
-    /// The allowed ports by peer. Rules only ever add to each other, so their order and borders do not matter.
+    /// The allowed ports by peer. Rules are only additive, so their order and grouping do not matter.
     typealias Grants = [PolicyPeer: PolicyPorts]
 
     let podSelector: LabelSelector

@@ -1,7 +1,7 @@
 internal import KubernetesAPI
 
-/// The isolation of one node's pods in one direction: the sum of the policies that select each, indexed by peer.
-/// Policies that select no pod of the node leave no trace in it.
+/// The isolation of one node's pods in one direction: the union of the policies that select each pod, indexed by peer.
+/// Policies that select no pod of the node are left out.
 struct PodIsolation {
     /// The isolated pods that have the same grants.
     struct Group {
@@ -20,10 +20,10 @@ struct PodIsolation {
 
     typealias Selector = (pods: LabelSelector, peer: Peer)
 
-    /// The most that the distinct grants of one namespace's pods on the node may weigh together.
+    /// The limit on the total `weight` of the distinct grants of one namespace's pods on the node.
     static let weightMax = 200_000
 
-    /// The namespaces whose grants weigh too much. Their isolated pods get none, so that other namespaces go on.
+    /// The namespaces that exceed `weightMax`. Their isolated pods get no grants, so that other namespaces still work.
     private(set) var excessive: Set<String> = []
     /// The addresses of the pods that no policy isolates.
     private(set) var open: [PolicyAddress] = []
@@ -93,7 +93,7 @@ struct PodIsolation {
         return max(listed, ranges * layers.reduce(0) { $0 + $1.size })
     }
 
-    /// Nil if no policy isolates the pod.
+    /// Returns the union of the grants of the policies that select the pod; nil if none isolates it.
     private static func grants(
         _ direction: ParsedPolicy.Direction,
         of pod: PolicyPod.Identity,
@@ -104,7 +104,7 @@ struct PodIsolation {
             guard let grants = policy.grants[direction], policy.podSelector.matches(pod.labels) else { continue }
             isIsolated = true
             for (peer, ports) in grants {
-                // A name is the destination's: for ingress that is this pod.
+                // A port name is resolved against the destination, which for ingress is this pod.
                 let own = direction == .ingress ? ports.resolved(by: pod.ports) : ports
                 sum[peer, default: PolicyPorts()].formUnion(own)
             }
@@ -119,7 +119,7 @@ struct PodIsolation {
         return own + self.others.flatMap { $0.key.matches(labels) ? $0.value : [] }
     }
 
-    /// The ports that each group grants a pod which is all of `peers`, and has the named ports `declared`.
+    /// Returns the ports that each group grants a pod that matches all of `peers` and has the named ports `declared`.
     func ports(for peers: [Peer], declared: [PolicyPorts.Name: [Int]]) -> [Int: PolicyPorts] {
         var sums: [Int: PolicyPorts] = [:]
         for peer in peers {

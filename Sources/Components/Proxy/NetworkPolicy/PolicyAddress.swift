@@ -9,7 +9,7 @@ extension IPAddress {
 }
 
 extension CIDR {
-    /// The range's addresses. A block of IPv6 has none of IPv4, even if it is `::/0`.
+    /// The range's addresses. An IPv6 block contains no IPv4 addresses, even if it is `::/0`.
     var policyAddresses: RangeSet<PolicyAddress> {
         let first = self.masked.address.policyAddress
         let last = first | ~(PolicyAddress.max << self.hostBits)
@@ -28,7 +28,8 @@ extension IPFamily {
 }
 
 extension [RangeSet<PolicyAddress>] {
-    /// The blocks cut where they overlap, which nftables refuses: each piece with the indices of all that it lies in.
+    /// Splits the blocks into disjoint ranges, because nftables rejects overlaps. Each range comes with the indices of
+    /// all blocks that contain it.
     func disjointPieces(of family: IPFamily) -> [(range: Range<PolicyAddress>, indices: Set<Int>)] {
         // The ranges of one set neither overlap nor touch, so each of their bounds switches it on or off.
         var switches: [PolicyAddress: Set<Int>] = [:]

@@ -25,7 +25,7 @@ package struct PolicyCompiler: Sendable {
 
     let tableName: String
     let nodeName: String
-    /// One for each family of the cluster.
+    /// The node's pod CIDRs, one for each IP family of the cluster.
     private let nodePodRanges: [CIDR]
     private let bridge: String
     /// Nil on a node that serves no DNS.
@@ -41,8 +41,9 @@ package struct PolicyCompiler: Sendable {
         self.bridge = bridge
     }
 
-    /// The table for `inputs`, and for the sandboxes that the node's runtime has.
-    /// - Parameter didRefuse: told of each namespace whose policies are too large, and allow nothing in a direction.
+    /// Returns the table for `inputs`, and for the sandboxes that the node's runtime has.
+    /// - Parameter didRefuse: called for each namespace whose policies are too large, and so allow nothing in a
+    ///   direction.
     package func table(
         for inputs: PolicyInputs,
         attached: [AttachedPod] = [],
@@ -59,7 +60,8 @@ package struct PolicyCompiler: Sendable {
         for direction in ParsedPolicy.Direction.allCases {
             let isolation = PodIsolation(direction, of: local, inputs: inputs)
             for namespace in isolation.excessive { didRefuse(namespace) }
-            // The baseline is for the pods that no NetworkPolicy isolates, so that it may come before those as well.
+            // The baseline applies only to pods that no NetworkPolicy isolates, so it can be evaluated before those
+            // too.
             let open = Set(isolation.open)
             let tiers = AdminPolicy.Tier.allCases.map { tier in
                 let subjects = tier == .admin ? local : local.filter { $0.value.contains(where: open.contains) }
@@ -105,7 +107,7 @@ package struct PolicyCompiler: Sendable {
                 for address in words.texts(addresses) { verdicts["\(address) . \(transport.rawValue)"] = verdict }
             }
         }
-        // An ipBlock names it by any address at which users may expect it: that of a pod, too.
+        // An ipBlock matches the server by any address at which users may expect it, including a pod address.
         let addresses = [dns.service, dns.address, range.address].map(\.policyAddress)
         let selectors = isolation.selectors(in: Self.dnsPod.namespace).filter { $0.pods.matches(Self.dnsPod.labels) }
         let blocks = isolation.blocks.filter { addresses.contains(where: $0.addresses.contains) }
@@ -115,7 +117,7 @@ package struct PolicyCompiler: Sendable {
         ) {
             decide(isolation.groups[group].addresses) { ports.contains(53, of: $0) ? "accept" : nil }
         }
-        // To admin policies it is a pod alone: one that keeps pods from the nodes does not take their DNS away.
+        // Admin policies see the server only as a pod, so that denying access to the nodes does not block DNS.
         if tiers.contains(where: { !$0.groups.isEmpty }) { decide(isolation.open) { _ in "accept" } }
         for rules in tiers.reversed() {
             let matching =
@@ -131,9 +133,9 @@ package struct PolicyCompiler: Sendable {
         return verdicts
     }
 
-    /// Each direction has a hook of its own, since `accept` ends only one: a connection must pass both. They come after
-    /// DNAT and before masquerading, and so see the pods' own addresses. Nothing hooks into `output`: the node reaches
-    /// its pods always.
+    /// The base chains. Each direction has its own hook, because `accept` ends only one and a connection must pass
+    /// both. They run after DNAT and before masquerading, and so see the pods' own addresses. Nothing hooks into
+    /// `output`, so the node can always reach its pods.
     private var hookChains: [String: NftTable.Chain] {
         let families = self.nodePodRanges.map(\.family)
         // Neighbour discovery is to IPv6 what ARP is to IPv4, which these hooks never see. Routers do not pass it on.

@@ -5,10 +5,11 @@ package import Logging
 internal import Synchronization
 internal import Wire
 
-/// Enforces NetworkPolicies and admin policies on one node: keeps its table as they, pods and namespaces say.
+/// Enforces NetworkPolicies and admin policies on one node, by keeping its nftables table in sync with the policies,
+/// pods and namespaces.
 ///
 /// While the cluster has no policy there is no table, no timer and no watch but that of policies. The table stays when
-/// the enforcer ends, and a new one leaves it alone until it has listed everything.
+/// the enforcer ends, and a new enforcer leaves it alone until it has listed everything.
 ///
 /// State: `Mutex`, filled by the informers; the kernel's table belongs to `run`'s own task.
 package final class PolicyEnforcer: Sendable {
@@ -87,7 +88,7 @@ package final class PolicyEnforcer: Sendable {
         }
     }
 
-    /// Watches the admin policies of a tier, and tells by events of the fields that cannot be read.
+    /// Watches the admin policies of a tier, and records events for the fields that cannot be read.
     private func follow(_ tier: AdminPolicy.Tier, seed: UInt64) async throws {
         let feed = ObjectFeed(of: tier.resource, client: self.client, digest: AdminPolicy.init)
         try await feed.run(clock: self.clock, seed: seed, logger: self.logger) { change in
@@ -233,10 +234,10 @@ package final class PolicyEnforcer: Sendable {
         }
     }
 
-    /// Returns true if packets between the pods of this node meet the rules.
+    /// Enables bridge netfilter; returns true if packets between the pods of this node pass through the rules.
     private func filterBridge(wasFiltered: Bool) async -> Bool {
         if wasFiltered, !KernelSettings.filterBridges() { try? await Program("modprobe")?.run(["br_netfilter"]) }
-        // Also in a cluster without IPv6, by whose link-local addresses pods could go around the rules.
+        // This is needed even without IPv6 in the cluster, or pods could bypass the rules with link-local addresses.
         _ = KernelSettings.filterBridges(for: .ipv6)
         if KernelSettings.filterBridges() { return true }
         guard wasFiltered else { return false }
@@ -247,7 +248,7 @@ package final class PolicyEnforcer: Sendable {
         return false
     }
 
-    /// A new pod must not inherit the connections that were allowed to the last one with its address.
+    /// Deletes the conntrack entries of new pods' addresses, so that they inherit no earlier pod's allowed connections.
     private func forgetConnections(of addresses: [IPAddress]) {
         let addresses = Set(addresses)
         do {

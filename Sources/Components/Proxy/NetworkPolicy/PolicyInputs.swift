@@ -6,10 +6,10 @@ package import KubernetesClient
 ///
 /// Every `update` takes an informer's change, and returns true if the rules may differ after it.
 package struct PolicyInputs: Sendable {
-    /// By namespace, then by name.
+    /// The NetworkPolicies, by namespace and then by name.
     private(set) var policies: [String: [String: ParsedPolicy]] = [:]
     private(set) var namespaceLabels: [String: [String: String]] = [:]
-    /// By tier, then by name.
+    /// The admin policies, by tier and then by name.
     private(set) var adminPolicies: [AdminPolicy.Tier: [String: AdminPolicy]] = [:]
     private var pods: [ObjectKey: PolicyPod] = [:]
     private var nodes: [String: Node] = [:]
@@ -89,8 +89,8 @@ package struct PolicyInputs: Sendable {
         RangeSet(self.nodes.values.filter { selector.matches($0.labels) }.flatMap(\.addresses).map { $0..<$0 + 1 })
     }
 
-    /// The owner of each pod address. A status lags behind: for the node's own pods the runtime's word goes first, and
-    /// an address that two pods claim with equal standing is nobody's.
+    /// Returns the owner of each pod address. Pod status lags behind, so the runtime's sandboxes take precedence for
+    /// the node's own pods. An address that two pods claim with equal standing has no owner.
     func owners(
         on nodeName: String,
         ranges: RangeSet<PolicyAddress>,
@@ -108,7 +108,7 @@ package struct PolicyInputs: Sendable {
         }
         var owners = claims.compactMapValues(\.identity)
         for attachment in attached {
-            // A static pod may have no mirror pod, and the watch may be behind the kubelet's.
+            // A static pod may have no mirror pod, and this watch may lag behind the kubelet's.
             let known = self.pods[attachment.pod].flatMap { $0.uid == attachment.uid ? $0.identity : nil }
             let identity = known ?? .init(namespace: attachment.pod.namespace, labels: attachment.labels)
             for address in attachment.addresses { owners[address.policyAddress] = identity }

@@ -14,7 +14,7 @@ enum PolicyPeer: Hashable, Sendable {
     /// The peer of a rule that names none.
     static let everyone = PolicyPeer.addresses(RangeSet(0..<PolicyAddress.max))
 
-    /// Nil for a peer that allows nothing: what validation should have refused.
+    /// Returns nil for an invalid peer, which validation should have rejected. Such a peer allows nothing.
     init?(_ peer: NetworkingV1.NetworkPolicyPeer, namespace: String) {
         if let block = peer.ipBlock {
             let exceptions = block.except.compactMap { CIDR($0)?.policyAddresses }

@@ -3,7 +3,7 @@ internal import KubernetesAPI
 
 /// The part of a pod that NetworkPolicies depend on. Nodes get no other fields: see `PodAddressEndpoint.reduced`.
 struct PolicyPod: Hashable, Sendable {
-    /// All that a policy can tell pods apart by, save their address; the replicas of a workload share it.
+    /// The attributes by which a policy can tell pods apart, other than the address. A workload's replicas share them.
     struct Identity: Hashable, Sendable {
         var namespace: String
         var labels: [String: String]
@@ -18,7 +18,7 @@ struct PolicyPod: Hashable, Sendable {
     /// The UID that the pod's sandbox has: for a mirror pod that of its static pod.
     let uid: String
     let nodeName: String
-    /// One of each family at most.
+    /// The pod's addresses, at most one per IP family.
     let addresses: [PolicyAddress]
     let standing: Standing
     private(set) var identity: Identity

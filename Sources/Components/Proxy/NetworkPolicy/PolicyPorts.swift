@@ -2,17 +2,17 @@ internal import KubernetesAPI
 
 /// The ports that a NetworkPolicy rule allows.
 struct PolicyPorts: Hashable, Sendable {
-    /// The protocol of a port; the raw value is nft's word.
+    /// The protocol of a port. The raw value is its name in nft.
     enum Transport: String, CaseIterable, Sendable {
         case tcp, udp, sctp
 
-        /// Reads the API's word; none means TCP.
+        /// Parses the API's protocol name. The default is TCP.
         init?(api text: String?) {
             self.init(rawValue: text.flatMap { $0.isEmpty ? nil : $0.lowercased() } ?? "tcp")
         }
     }
 
-    /// A named port, whose number is for the destination pod to say.
+    /// A named port, whose number the destination pod defines.
     struct Name: Hashable, Sendable {
         var transport: Transport
         var text: String
@@ -25,7 +25,7 @@ struct PolicyPorts: Hashable, Sendable {
     private(set) var numbers: [Transport: RangeSet<Int>] = [:]
     private(set) var names: Set<Name> = []
 
-    /// No port.
+    /// Creates an empty set of ports.
     init() {}
 
     /// The ports of a rule; a rule without any allows everything.

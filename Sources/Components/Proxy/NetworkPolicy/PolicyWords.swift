@@ -1,13 +1,13 @@
 internal import Core
 
-/// The words of nft for one direction and family of packets.
+/// The nft names and expressions for one direction and IP family.
 struct PolicyWords {
     let direction: ParsedPolicy.Direction
     let family: IPFamily
 
-    /// The end of the names of its chains and maps.
+    /// The suffix of the names of the family's chains and maps.
     var suffix: String { self.family == .ipv4 ? "" : "6" }
-    /// The name of its main chain, with which those of the others begin.
+    /// The name of the main chain, which is also the prefix of the other chains' names.
     var name: String { self.direction.rawValue + self.suffix }
     var addressType: String { self.family == .ipv4 ? "ipv4_addr" : "ipv6_addr" }
     var verdictsType: String { "\(self.addressType) : verdict" }
@@ -18,13 +18,13 @@ struct PolicyWords {
     /// The packet's field with the address of the other end.
     var peer: String { self.direction == .ingress ? self.source : self.destination }
 
-    /// The texts of those of some addresses that are of its family.
+    /// Returns the addresses that belong to this family, formatted for nft.
     func texts(_ addresses: some Sequence<PolicyAddress>) -> [String] {
         addresses.filter(self.family.includes).map(NftText.address)
     }
 }
 
-/// Values in nft's words.
+/// Formats values in nft's syntax.
 enum NftText {
     static func address(_ address: PolicyAddress) -> String {
         guard IPFamily.ipv4.includes(address) else { return IPAddress(number: address, family: .ipv6).description }
@@ -46,8 +46,8 @@ enum NftText {
         }
     }
 
-    /// A part of a name. Swift's hashes have a secret key for each process, so that no tenant can craft a policy whose
-    /// chain takes the name of another's; a new process replaces the table whole.
+    /// Returns a hash for use in a name. Swift's hashes have a secret key for each process, so that no tenant can craft
+    /// a policy whose chain takes the name of another's. A new process replaces the whole table.
     static func fingerprint(_ value: some Hashable) -> String {
         String(UInt(bitPattern: value.hashValue), radix: 36)
     }

@@ -40,8 +40,8 @@ package struct PodRouter: Sendable {
         }
     }
 
-    /// A node's place in the pod network. Each list has one entry per IP family, the primary one first; a node may lack
-    /// an address of the other.
+    /// A node's pod network configuration. Each list has one entry per IP family, the primary one first. A node may
+    /// lack an address of the secondary family.
     package struct Configuration: Sendable {
         let backend: Backend
         let nodeAddresses: [IPAddress]
@@ -70,7 +70,7 @@ package struct PodRouter: Sendable {
         /// The node's end of the tunnel.
         var nodeAddress: IPAddress { self.nodeAddresses[0] }
 
-        /// Clusters that share a machine have different pod ranges, and so get different VXLAN network identifiers.
+        /// The VXLAN network identifier. It derives from the pod range, so that clusters that share a machine differ.
         var networkIdentifier: Int {
             let bytes = self.podRanges[0].address.bytes
             guard bytes.count > 4 else { return bytes.prefix(3).reduce(0) { $0 << 8 | Int($1) } }
@@ -150,7 +150,7 @@ package struct PodRouter: Sendable {
         }
         if self.configuration.backend == .wireguard {
             guard let program = Program("wg") else { throw ProxyError(.programMissing, "wg: install wireguard-tools") }
-            // It compares with the device itself, and leaves the sessions of unchanged peers alone.
+            // `wg syncconf` compares with the device itself, and leaves the sessions of unchanged peers alone.
             let text = plan.wireGuardConfiguration(privateKey: self.configuration.wireGuardKey)
             try await program.run(["syncconf", tunnel, "/dev/stdin"], input: text)
         }
@@ -171,7 +171,7 @@ package struct PodRouter: Sendable {
         guard let mtu = try backend.podMTU(nodeAddress: "\(self.configuration.nodeAddress)") else {
             throw ProxyError(.noRoute, "no link has the node's address \(self.configuration.nodeAddress)")
         }
-        // Of IPv6 it needs none: the kernel takes the one nearest to the destination, which is the pods' gateway.
+        // The device needs no IPv6 address: the kernel picks the one nearest to the destination, the pods' gateway.
         let addresses = ranges.filter { $0.family == .ipv4 }.map(\.address.description)
         if let link, link.isUp, link.mtu == mtu, link.addresses == Set(addresses) { return [] }
         let setUp = addresses.map { "address add \($0)/32 dev \(tunnel)" } + ["link set \(tunnel) mtu \(mtu) up"]
@@ -183,7 +183,7 @@ package struct PodRouter: Sendable {
         return deletion + ["link add \(tunnel) address \(RoutePlan.endpointMAC(of: ranges[0])) \(vxlan)"] + setUp
     }
 
-    /// With `-force`, the failure of one node's entry keeps no other from being made.
+    /// Runs a batch of commands with `-force`, so that one node's failed entry does not block the others.
     private static func batch(_ name: String, _ commands: [String]) async throws {
         guard !commands.isEmpty else { return }
         guard let program = Program(name) else { throw ProxyError(.programMissing, "\(name): install iproute2") }

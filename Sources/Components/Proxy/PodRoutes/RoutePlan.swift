@@ -25,7 +25,7 @@ struct RoutePlan: Hashable, Sendable {
     var routes: [CIDR: Route] = [:]
     /// The neighbours of the VXLAN device: the MAC address of each remote endpoint.
     var neighbours: [IPAddress: String] = [:]
-    /// Its forwarding database: the node's address for each of those MAC addresses.
+    /// The VXLAN device's forwarding database: the node address for each of those MAC addresses.
     var forwarding: [String: IPAddress] = [:]
     /// The WireGuard peers by public key.
     var peers: [String: Peer] = [:]
@@ -39,7 +39,7 @@ struct RoutePlan: Hashable, Sendable {
         // Both ends must decide alike, so a second link of this machine does not count.
         let link = connected.filter { network in configuration.nodeAddresses.contains(where: network.contains) }
         let backend = configuration.backend
-        // The oldest first, so that a new node cannot take another's key for its own.
+        // The oldest nodes come first, so that a new node cannot claim another node's key.
         for node in nodes.sorted(by: { $0.seniority < $1.seniority }) {
             let (ranges, addresses) = (configuration.podRanges(of: node), configuration.addresses(of: node))
             guard let first = ranges.first, first.family == configuration.nodeAddress.family,
@@ -48,7 +48,7 @@ struct RoutePlan: Hashable, Sendable {
             for range in ranges {
                 let neighbour = addresses.first { $0.family == range.family }
                 if backend == .wireguard {
-                    // Also without a key: the device drops what the default route would send unencrypted.
+                    // The route is added even without a key, so that the device drops what would leave unencrypted.
                     self.routes[range] = Route(gateway: Self.endpoint(of: range), isTunnelled: true)
                 } else if backend != .vxlan, let neighbour, link.contains(where: { $0.contains(neighbour) }) {
                     self.routes[range] = Route(gateway: neighbour, isTunnelled: false)
@@ -66,8 +66,8 @@ struct RoutePlan: Hashable, Sendable {
         }
     }
 
-    /// The next hop in the tunnel to a pod CIDR. Of IPv6 it is a link-local address that no packet bears: the first of
-    /// the range is its routers' anycast address (RFC 4291 §2.6.1).
+    /// Returns the tunnel's next hop for a pod CIDR. For IPv6 it is a link-local address that appears in no packet,
+    /// because the range's first address is its routers' anycast address (RFC 4291 §2.6.1).
     private static func endpoint(of range: CIDR) -> IPAddress {
         guard range.family == .ipv6 else { return range.address }
         return IPAddress(number: 0xFE80 << 112 | 1 << 32 | UInt128(Self.number(of: range)), family: .ipv6)
@@ -78,7 +78,7 @@ struct RoutePlan: Hashable, Sendable {
         UInt32(truncatingIfNeeded: range.address.number >> (range.family == .ipv4 ? 0 : range.hostBits))
     }
 
-    /// A locally administered address.
+    /// Returns the MAC address of a pod CIDR's VXLAN endpoint, which is a locally administered address.
     static func endpointMAC(of range: CIDR) -> String {
         Self.text(mac: [0x0A, 0x4D] + IPAddress(ipv4Number: Self.number(of: range)).bytes)
     }
@@ -126,7 +126,7 @@ struct RoutePlan: Hashable, Sendable {
 }
 
 extension CoreV1.Node {
-    /// The public key that the node has published, written anew: nothing else of the text reaches a configuration.
+    /// The node's published public key, re-encoded so that no other text of the annotation reaches a configuration.
     var wireGuardKey: String? {
         let bytes = self.metadata.annotations[PodRouter.publicKeyAnnotation].flatMap { Base64.decode($0).bytes }
         return bytes.flatMap { $0.count == 32 ? Base64.encode($0) : nil }
@@ -141,7 +141,8 @@ extension CoreV1.Node {
 }
 
 extension PodRouter.Configuration {
-    /// A node may register with any pod CIDRs: none gets a route beyond the cluster's, or into this node's.
+    /// Returns a node's acceptable pod CIDRs. A node may register with any CIDRs, so those outside the cluster's ranges
+    /// or equal to this node's are ignored.
     fileprivate func podRanges(of node: CoreV1.Node) -> [CIDR] {
         let claimed = ([node.spec.podCIDR] + node.spec.podCIDRs).compactMap(CIDR.init(network:))
         return zip(self.podRanges, self.nodePodRanges).compactMap { all, own in

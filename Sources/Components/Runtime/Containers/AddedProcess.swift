@@ -16,7 +16,7 @@ struct AddedProcess: Sendable {
     let containerID: String
     let id: String
 
-    /// Tells the shim of it; it does not run yet. The description is that of the OCI specification.
+    /// Registers the process with the shim, without starting it. `description` is an OCI process specification.
     func create(_ description: [UInt8], _ streams: Streams) async throws {
         _ = try await self.shim.call(
             ShimTask.TaskService.exec,
@@ -43,7 +43,7 @@ struct AddedProcess: Sendable {
         _ = try await self.shim.call(ShimTask.TaskService.start, request)
     }
 
-    /// Its exit status, once it has ended.
+    /// Waits for the process to exit, and returns its exit status.
     func wait(timeout: Duration? = nil) async throws -> Int32 {
         let request = ShimTask.WaitRequest {
             $0.id = self.containerID
@@ -53,8 +53,8 @@ struct AddedProcess: Sendable {
         return Int32(bitPattern: response.exitStatus)
     }
 
-    /// Ends it by force, whatever it is at.
-    /// - Returns: its exit status where it had ended by itself.
+    /// Kills the process, whatever state it is in.
+    /// - Returns: its exit status if it had already exited by itself.
     func end() async -> Int32? {
         // One that is still being started cannot be killed yet, and a shim may be slow.
         for _ in 0..<10 {
@@ -87,11 +87,11 @@ struct AddedProcess: Sendable {
             $0.width = UInt32(columns)
             $0.height = UInt32(rows)
         }
-        // One that has ended needs no size.
+        // Errors are ignored, because a process that has exited needs no resize.
         _ = try? await self.shim.call(ShimTask.TaskService.resizePty, request, timeout: .seconds(10))
     }
 
-    /// No more input comes.
+    /// Closes the process's stdin.
     func closeInput() async {
         let request = ShimTask.CloseIORequest {
             $0.id = self.containerID
@@ -101,7 +101,7 @@ struct AddedProcess: Sendable {
         _ = try? await self.shim.call(ShimTask.TaskService.closeIO, request, timeout: .seconds(10))
     }
 
-    /// Has the shim forget it, once it has ended or was never started.
+    /// Deletes the process from the shim, once it has exited or if it was never started.
     func delete() async {
         let request = ShimTask.DeleteRequest {
             $0.id = self.containerID

@@ -13,8 +13,7 @@ struct ContainerFactory: Sendable {
     let monitor: ExitMonitor
     let namespaces: SandboxNamespaces
 
-    /// Makes a container; it runs nothing yet. Repeating the call with the same metadata answers the container that is
-    /// there.
+    /// Creates a container without starting it. A repeated call with the same metadata returns the existing container.
     func createContainer(_ request: CRI.CreateContainerRequest) async throws -> String {
         let config = request.config
         guard let sandboxID = self.records.sandboxes.id(request.podSandboxId),
@@ -23,14 +22,14 @@ struct ContainerFactory: Sendable {
         guard sandbox.isReady else { throw RuntimeError(.failedPrecondition, "sandbox \(sandboxID) is not ready") }
         guard !config.metadata.name.isEmpty else { throw RuntimeError(.invalidArgument, "container has no name") }
         let name = config.metadata
-        // Equal requests one after the other: the second finds what became of the first.
+        // Identical requests are serialized, so that the second sees the result of the first.
         return try await self.operations.run("container \(sandboxID)/\(name.name)/\(name.attempt)") {
             if let present = try await self.presentContainer(name, in: sandboxID) { return present }
             return try await self.makeContainer(config, in: sandbox)
         }
     }
 
-    /// The container of an earlier request for the same name.
+    /// Returns the ID of the container that an earlier request with the same metadata created, if any.
     private func presentContainer(_ name: CRI.ContainerMetadata, in sandboxID: String) async throws -> String? {
         let found = self.records.containers.first { $0.sandboxID == sandboxID && $0.config.metadata == name }
         guard let found else { return nil }
@@ -40,7 +39,7 @@ struct ContainerFactory: Sendable {
             case nil: return nil
             case .created: return found.id
             case .creating:
-                // What failed half-way could not be taken back then.
+                // An earlier creation failed half-way, and could not be rolled back at the time.
                 try await self.tasks.forget(container: found.id)
                 return nil
             case .running, .exited: throw RuntimeError(.alreadyExists, "container \(name.name) already exists")
@@ -76,7 +75,7 @@ struct ContainerFactory: Sendable {
             do {
                 try await self.make(record, in: sandbox, image: imageConfiguration, layers: layers)
             } catch {
-                // What cannot be removed now is by the next request for the name, or by `removeRemains`.
+                // Whatever cannot be removed now is removed by the next request for the name, or by `removeRemains`.
                 try? await self.tasks.forget(container: id)
                 throw error
             }
@@ -127,7 +126,7 @@ struct ContainerFactory: Sendable {
         }
     }
 
-    /// Makes what the container mounts from the host, and says what its root is.
+    /// Prepares the container's mounts on the host, and returns them with the mount of its root file system.
     private func mounts(
         of record: ContainerRecord,
         in sandbox: SandboxRecord,
@@ -168,7 +167,7 @@ struct ContainerFactory: Sendable {
         return (volumes, Self.rootMount(try layers.map { try host.seen($0) }, files: files))
     }
 
-    /// Makes the container's directories, and answers the mounts of its image's volumes.
+    /// Creates the container's directories, and returns the mounts of its image's volumes.
     private func makeFiles(
         _ record: ContainerRecord,
         image: ImageConfiguration,
@@ -189,7 +188,7 @@ struct ContainerFactory: Sendable {
         return try volumes.make(image, besides: record.config.mounts)
     }
 
-    /// A plain mount of the only layer is no overlay; the writable directory alone serves an image without layers.
+    /// Returns the root mount: an overlay of the layers or, for an image without layers, the writable directory alone.
     private static func rootMount(_ layers: [String], files: String) -> ContainerdTypes.Mount {
         ContainerdTypes.Mount {
             guard !layers.isEmpty else {
@@ -205,7 +204,7 @@ struct ContainerFactory: Sendable {
         }
     }
 
-    /// The pid namespace to join; nil makes the container's own.
+    /// Returns the path of the PID namespace to join; nil if the container gets no existing one.
     private func processNamespace(_ record: ContainerRecord, _ sandbox: SandboxRecord) async throws -> String? {
         let options = record.config.linux.securityContext.namespaceOptions
         switch options.pid {

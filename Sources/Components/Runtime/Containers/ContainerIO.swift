@@ -5,10 +5,10 @@ internal import Wire
 struct ContainerIO: Sendable {
     let context: RuntimeContext
 
-    /// Makes what a container's standard streams are connected to; its shim opens them.
+    /// Creates the targets of a container's standard streams, which its shim then opens.
     ///
-    /// Martlet's shim writes the log itself. For another, whose pipes somebody has to read whether the runtime runs or
-    /// not, a process for the log is started.
+    /// Martlet's shim writes the log itself. A foreign shim writes to pipes that must be read even while the runtime is
+    /// down, so a separate logger process is started for it.
     func makeStreams(_ record: ContainerRecord) throws -> AddedProcess.Streams {
         var streams = AddedProcess.Streams(terminal: record.config.tty)
         if record.config.stdin {
@@ -42,11 +42,11 @@ struct ContainerIO: Sendable {
         _ = try ShimCommand.run(child, failure: "logger of container \(record.id) did not start")
     }
 
-    /// Ends a log that no shim came to write to: it sees writers come and go.
+    /// Ends a logger process that no shim has written to, by opening and closing its pipes as a writer.
     func releaseLog(_ id: String) {
         guard self.context.configuration.usesForeignShim else { return }
         let pipes = self.outputPipes(id)
-        // Without a reader there is no log left to end.
+        // If the open fails, the pipe has no reader and the logger is already gone.
         for path in [pipes.output, pipes.error] { _ = try? Descriptor(path: path, [.writeOnly, .nonblocking]) }
     }
 }

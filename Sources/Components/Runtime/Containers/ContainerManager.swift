@@ -22,7 +22,7 @@ struct ContainerManager: Sendable {
             guard let record = self.records.containers[id] else {
                 throw RuntimeError(.notFound, "container \(id) not found")
             }
-            // A repeated call finds its own success.
+            // A repeated call succeeds.
             if record.state == .running { return }
             guard record.state == .created else {
                 throw RuntimeError(.failedPrecondition, "container \(id) is in state \(record.state.rawValue)")
@@ -32,7 +32,7 @@ struct ContainerManager: Sendable {
             }
             guard record.message.isEmpty else { throw await self.monitor.startFailed(record, message: record.message) }
             let shim = try await self.shims.find(record.sandboxID)
-            // Who ends at once has not ended before.
+            // The time is taken before the call, so that a container that exits at once does not end before it starts.
             let startedAt = self.context.now
             do {
                 _ = try await shim.call(ShimTask.TaskService.start, ShimTask.StartRequest { $0.id = id })
@@ -54,13 +54,13 @@ struct ContainerManager: Sendable {
 
     // MARK: stop and remove
 
-    /// Asks a container to end, and makes it after the grace period. An unknown or ended one is no error.
+    /// Sends the stop signal, and SIGKILL after the grace period. An unknown or exited container is not an error.
     func stopContainer(_ id: String, graceSeconds: Int64) async throws {
         guard let id = self.records.containers.id(id), let record = self.records.containers[id] else { return }
         guard record.state == .running || record.state == .created else { return }
         let shim = try await self.shims.find(record.sandboxID)
         if record.state == .created {
-            // It is waiting for its start: nothing of the image runs that could act on a signal.
+            // The container has not started, so no process of the image could handle the stop signal.
             try await self.send(Signal.kill, to: id, through: shim)
             self.monitor.watch(id, through: shim)
         } else if graceSeconds > 0 {
@@ -84,7 +84,7 @@ struct ContainerManager: Sendable {
             return
         } catch let error as GRPCStatus where error.code == .unavailable {
             guard await self.tasks.status(of: id) == nil else { throw error }
-            // The shim is gone, and with it the only one who could tell the end: it is now.
+            // The shim is gone and nothing else can report the exit, so it is recorded now.
             await self.monitor.lost(id)
         }
     }
@@ -102,7 +102,7 @@ struct ContainerManager: Sendable {
 
     // MARK: update
 
-    /// Changes the limits of a container: of the running one through the OCI runtime, of one that is yet to start too.
+    /// Changes the limits of a running or created container through the OCI runtime.
     func updateResources(_ id: String, _ resources: CRI.LinuxContainerResources) async throws {
         guard let id = self.records.containers.id(id) else {
             throw RuntimeError(.notFound, "container \(id) not found")
@@ -144,7 +144,7 @@ struct ContainerManager: Sendable {
         return result
     }
 
-    /// Makes the log file anew after the kubelet has renamed it. The shim sees by itself that the name is another file.
+    /// Recreates the log file after the kubelet has renamed it. The shim notices the new file by itself.
     func reopenLog(_ id: String) throws {
         let record = try self.records.runningContainer(id)
         guard !record.logPath.isEmpty else { return }

@@ -30,8 +30,8 @@ struct ContainerTasks: Sendable {
             _ = try await shim.call(ShimTask.TaskService.create, task)
             return ""
         } catch let error as GRPCStatus where error.code == .unknown {
-            // Such as a command that does not exist. As with containerd the container is there, and its start fails:
-            // restart policies and Jobs count ends, not attempts to create.
+            // An example is a command that does not exist. As with containerd, the container is created and its start
+            // fails, because restart policies and Jobs count exits, not failed creations.
             return "failed to create containerd task: failed to create shim task: \(error.message): unknown"
         }
     }
@@ -52,9 +52,9 @@ struct ContainerTasks: Sendable {
         self.handlers.program(sandbox?.runtimeHandler ?? "")
     }
 
-    /// A container's state as its shim knows it; nil when that is gone, or has never heard of it. A shim that is slow,
-    /// on a busy machine or one that was suspended, or that cannot be reached for want of descriptors, is asked again:
-    /// its container must not be ended for that.
+    /// Returns a container's state from its shim; nil if the shim is gone or does not know the container. The call is
+    /// retried if the shim is slow (on a busy or suspended machine) or unreachable for lack of descriptors, because
+    /// that is no reason to kill the container.
     func status(of id: String) async -> ContainerdTask.Status? {
         while let record = self.records.containers[id], record.state != .exited {
             do {
@@ -64,7 +64,7 @@ struct ContainerTasks: Sendable {
             } catch let error as GRPCStatus where error.code == .unavailable {
                 if await self.shims.isGone(record.sandboxID) { return nil }
             } catch is CancellationError {
-                // Whoever asks has given up: that says nothing about the container.
+                // The caller was cancelled, which says nothing about the container.
                 return .unknown
             } catch {
                 return nil
@@ -73,14 +73,14 @@ struct ContainerTasks: Sendable {
         return nil
     }
 
-    /// Takes down a container, whatever of it is there, and removes its record with its files.
+    /// Tears down whatever exists of a container, and removes its record and its files.
     func forget(container id: String) async throws {
         await self.discard(id)
         try await BlockingWork.run { try self.records.containers.remove(id) }
     }
 
-    /// Takes down what of a container is outside its record: its task, mount, cgroup and bundle. Each step stands
-    /// alone, so that one that fails keeps none from running; after a crash some of it may be half-made.
+    /// Tears down a container's task, mount, cgroup and bundle, but keeps its record. A failed step does not stop the
+    /// others, because after a crash some of these may be incomplete.
     func discard(_ id: String) async {
         guard let record = self.records.containers[id] else { return }
         let bundle = self.context.paths.bundle(id)
@@ -95,7 +95,7 @@ struct ContainerTasks: Sendable {
         )
         try? await BlockingWork.run {
             ContainerIO(context: self.context).releaseLog(id)
-            // The shim was gone, or could not do it.
+            // The container's state is still there if the shim was gone or failed to delete it.
             if Files.exists("\(root)/\(id)") { _ = try? child.run(silenceMilliseconds: 30_000) }
             // A shim that was killed leaves its sockets.
             try? Files.remove(self.context.paths.attachSocket(id))
@@ -106,14 +106,14 @@ struct ContainerTasks: Sendable {
         }
     }
 
-    /// Takes off what is mounted in a container's bundle, and removes it. Blocks.
+    /// Unmounts everything in a container's bundle, and removes the bundle. Blocks.
     func removeBundle(_ id: String) throws {
         let bundle = self.context.paths.bundle(id)
         for path in [bundle + "/rootfs"] + HostMounts.present(in: bundle) { try? self.context.system.unmount(path) }
         try Files.removeTree(bundle)
     }
 
-    /// Ends what may run of a task, then has its shim forget it.
+    /// Kills a task's remaining processes, then deletes the task from its shim.
     private func deleteTask(_ record: ContainerRecord) async throws {
         let shim = try await self.shims.find(record.sandboxID)
         if record.state != .exited { try await self.endTask(record, shim) }
@@ -123,7 +123,7 @@ struct ContainerTasks: Sendable {
 
     private func endTask(_ record: ContainerRecord, _ shim: TTRPCClient) async throws {
         var status = try await self.shims.state(of: record).status
-        // A runtime that was killed may have left the shim at work on the creation.
+        // If the runtime was killed, the shim may still be creating the task.
         for _ in 0..<200 where status == .unknown {
             try await self.context.clock.sleep(for: .milliseconds(50))
             status = try await self.shims.state(of: record).status

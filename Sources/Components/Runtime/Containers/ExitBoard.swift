@@ -8,8 +8,8 @@ final class ExitBoard: Sendable {
     }
     private let state = Mutex(State())
 
-    /// Waits until the container is reported ended (true) or the time is over (false), which stands still while the
-    /// machine is suspended. `isOver` is looked at after the wait is in place, so that no report falls between.
+    /// Waits for a container's exit, and returns false on timeout. The timeout pauses while the machine is suspended.
+    /// `isOver` is checked after the waiter is registered, so that no exit is missed.
     func wait(_ id: String, for timeout: Duration, unless isOver: @Sendable () -> Bool) async -> Bool {
         let number = self.state.withLock { state in
             state.next += 1
@@ -29,7 +29,7 @@ final class ExitBoard: Sendable {
         }
     }
 
-    /// The container has ended.
+    /// Wakes all waiters for a container's exit.
     func report(_ id: String) {
         let waiters = self.state.withLock { $0.waiters.removeValue(forKey: id) ?? [:] }
         for waiter in waiters.values { waiter.resume(returning: true) }

@@ -68,7 +68,7 @@ final class ExitMonitor: Sendable {
         await self.lost(id)
     }
 
-    /// A container whose shim is gone: it is ended by force, and nobody knows how it ended before.
+    /// Records a container whose shim is gone as exited, with an unknown reason. Its remaining processes are killed.
     func lost(_ id: String) async {
         await self.ended(id, status: 255, time: self.context.now, reason: "Unknown")
     }
@@ -88,14 +88,14 @@ final class ExitMonitor: Sendable {
         }
         self.exits.report(id)
         self.events.publish(.containerStoppedEvent, of: id, sandbox: record.sandboxID)
-        // Until it is written how the container ended, its shim must be there to tell the next start.
+        // Until the exit is written to disk, the shim must keep the task so that a restarted runtime can learn of it.
         guard isWritten else { return }
         // The mount, the cgroup and the OCI runtime's state are of no use any more; the writable layer stays.
         try? await self.operations.run(id) { await self.tasks.discard(id) }
     }
 
-    /// The program could not be executed: the container has ended without having run.
-    /// - Returns: what the client is told, which is what the container's status says.
+    /// Records a container whose program could not be executed as exited.
+    /// - Returns: the error for the client, with the same message as the container's status.
     func startFailed(_ record: ContainerRecord, message: String) async -> GRPCStatus {
         let moment = self.context.now
         self.records.containers.note(record.id) {
@@ -113,22 +113,22 @@ final class ExitMonitor: Sendable {
 
     // MARK: sandboxes
 
-    /// Has a sandbox end with its shim, which nobody can replace: the kubelet makes a new one. Unstructured on purpose:
-    /// the watch lives as long as the shim, not as the request that started it.
+    /// Marks a sandbox as not ready when its shim exits. A shim cannot be replaced, so the kubelet creates a new
+    /// sandbox. The task is unstructured on purpose: it lives as long as the shim, not as long as the request.
     func watchShim(_ id: String) async {
         do {
             guard let contact = try await self.shims.contact(id) else { return self.becameUseless(id) }
             Task { [weak self] in
                 try? await contact.closeFuture.get()
-                // A connection may also break by itself.
+                // The connection may have broken although the shim is alive, so the shim is contacted again.
                 await self?.watchShim(id)
             }
         } catch {
-            // Whoever wanted to know has given up.
+            // The caller was cancelled.
         }
     }
 
-    /// Something of the sandbox is gone that cannot be made again.
+    /// Marks a sandbox as not ready, because it has lost a part that cannot be recreated.
     func becameUseless(_ id: String) {
         guard !self.isRetired.load(ordering: .acquiring), self.records.sandboxes[id]?.isReady == true else { return }
         self.records.sandboxes.note(id) { $0.isReady = false }

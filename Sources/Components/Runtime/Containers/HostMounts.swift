@@ -4,7 +4,7 @@ internal import Wire
 /// The mounts that a container needs on the host first: image volumes and, in a pod with a user namespace, ID-mapped
 /// layers and volumes. Any OCI runtime can then use them.
 ///
-/// They stay for as long as the container runs, which also tells whoever collects layers that these are in use.
+/// They stay for as long as the container runs, which also shows layer garbage collection that the layers are in use.
 struct HostMounts {
     private let system: any SystemCalls
     /// The directory of the numbered mount points.
@@ -13,7 +13,7 @@ struct HostMounts {
     private let users: String?
     private var count = 0
 
-    /// - Parameter bundle: the container's directory of what goes with its end.
+    /// - Parameter bundle: the container's bundle directory, which is removed when the container exits.
     init(_ system: any SystemCalls, bundle: String, users: String?) {
         self.system = system
         self.directory = Self.directory(in: bundle)
@@ -28,7 +28,7 @@ struct HostMounts {
         return ((try? Files.names(in: directory)) ?? []).map { "\(directory)/\($0)" }
     }
 
-    /// A directory or file as the pod's processes shall see it. Blocks.
+    /// Returns an ID-mapped mount of `source` if the pod has a user namespace, and otherwise `source` itself. Blocks.
     mutating func seen(_ source: String) throws -> String {
         guard let users = self.users else { return source }
         let target = try self.place(isDirectory: Files.kind(of: source) != .file)
@@ -55,11 +55,11 @@ struct HostMounts {
 }
 
 extension Mount {
-    /// An image to look at.
+    /// Returns a read-only mount of an image.
     /// - Parameter layers: its unpacked layers, lowest first; at least one.
     static func view(of layers: [String], at target: String, flags: MountFlags = []) -> Mount {
         let flags = flags.union(.readOnly)
-        // An overlay that nobody writes to has two layers at least.
+        // An overlay without an upper directory needs at least two layers.
         guard layers.count > 1 else {
             return Mount(source: layers.first ?? target, target: target, flags: flags.union(.bind))
         }

@@ -1,18 +1,18 @@
 internal import Linux
 internal import Wire
 
-/// The directories that an image declares as volumes. Each becomes a directory of the container's own, writable also
-/// below a read-only root, that begins with what the image has there.
+/// The directories that an image declares as volumes. Each becomes a directory of the container's own that starts with
+/// the image's content at that path, and is writable even with a read-only root file system.
 struct ImageVolumes {
     let system: any SystemCalls
     /// The directory of the volumes, which are removed with the container.
     let directory: String
-    /// An empty directory to look at the image from.
+    /// An empty directory on which the image is mounted for copying.
     let view: String
     /// The image's unpacked layers, lowest first.
     let layers: [String]
 
-    /// Makes those that CRI mounts nothing over. Blocks.
+    /// Creates the image's volumes, except where `mounts` already has a mount, and returns their mounts. Blocks.
     func make(_ image: ImageConfiguration, besides mounts: [CRI.Mount]) throws -> [CRI.Mount] {
         let taken = Set(mounts.map { Self.parts($0.containerPath) })
         let wanted = Set((image.config?.volumes ?? [:]).keys.map(Self.parts)).subtracting(taken)
@@ -31,7 +31,7 @@ struct ImageVolumes {
         return try paths.enumerated().map { number, path in
             let target = "\(self.directory)/\(number)"
             try Files.makeDirectories(target)
-            // Links of the image lead nowhere outside of it.
+            // Symlinks are resolved within the image, so that they cannot lead out of it.
             if let source = try? Descriptor(inRoot: root, path: path, [.directory]), let found = source.path {
                 try Self.run("/bin/cp", ["--archive", "--reflink=auto", "--no-target-directory", found, target])
             }
@@ -43,7 +43,7 @@ struct ImageVolumes {
     }
 
     private static func run(_ program: String, _ arguments: [String]) throws {
-        // It says nothing while it works, however long.
+        // There is no silence timeout, because the program prints nothing however long it works.
         let status = try Child.wait(pid: try Child(path: program, arguments: arguments).start())
         guard status == 0 else {
             throw RuntimeError(.internal, "copy of an image's volume failed: exit status \(status)")

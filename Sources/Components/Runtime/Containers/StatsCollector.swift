@@ -39,7 +39,7 @@ struct StatsCollector: Sendable {
         self.stats(of: record, interfaces: self.interfaces(of: record))
     }
 
-    /// The same with what its interfaces have carried, where that is known already.
+    /// Returns the stats of a pod whose interface counters have already been read.
     private func stats(of record: SandboxRecord, interfaces: [NetworkCounters]) -> CRI.PodSandboxStats {
         let time = self.context.now
         let usage = CgroupUsage(group: record.cgroupParent, layout: self.context.host.cgroups)
@@ -68,7 +68,7 @@ struct StatsCollector: Sendable {
     /// The counters of the pod's interfaces; of pods on the host's network nothing is known. Blocking.
     private func interfaces(of record: SandboxRecord) -> [NetworkCounters] {
         guard record.isReady, record.network != nil else { return [] }
-        // A pod that ends right now has none any more.
+        // A pod that is just being stopped no longer has interfaces.
         let path = self.context.paths.networkNamespace(record.id)
         return ((try? NetworkCounters.read(networkNamespace: path)) ?? []).filter { $0.name != "lo" }
     }
@@ -160,7 +160,7 @@ extension StatsCollector {
         /// The usage of a directory. Blocking.
         func usage(of directory: String, now: Instant) -> DirectoryUsage {
             let known = self.measures.withLock { measures in
-                // Those of containers that are gone go with the rest.
+                // Dropping expired entries also drops those of removed containers.
                 measures = measures.filter { now - $0.value.at < Self.ageMax }
                 return measures[directory]?.usage
             }

@@ -2,6 +2,6 @@ package import Archives
 package import RPC
 
 extension ArchiveError: GRPCStatusConvertible {
-    /// As the CRI client sees it: an image is not what its manifest says.
+    /// The status for the CRI client: data loss, because the image does not match its manifest.
     package var grpcStatus: GRPCStatus { GRPCStatus(.dataLoss, self.description) }
 }

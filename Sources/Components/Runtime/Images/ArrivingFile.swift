@@ -2,10 +2,10 @@ internal import Dispatch
 internal import Linux
 internal import Synchronization
 
-/// A file that is read while it is being written: its one reader waits for what has not come yet.
+/// A file that is read while it is being written. Its single reader blocks until more data arrives.
 final class ArrivingFile: Sendable {
     private enum End {
-        /// All of it is there.
+        /// The file is complete.
         case whole
         case broken
     }
@@ -22,7 +22,7 @@ final class ArrivingFile: Sendable {
         self.reading = try Descriptor(path: path, .readOnly)
     }
 
-    /// More has been written.
+    /// Signals that more data has been written.
     func grow() { self.progress.signal() }
 
     /// Nothing more will be written.
@@ -31,10 +31,10 @@ final class ArrivingFile: Sendable {
         self.progress.signal()
     }
 
-    /// The next bytes; 0 at the end. Blocks until there are some, and throws when no more come of a part.
+    /// Reads the next bytes and returns their count; 0 at the end. Blocks for data, and throws if the write broke off.
     func read(into buffer: UnsafeMutableRawBufferPointer) throws -> Int {
         while true {
-            // Looked at first: what was written before the end is read before it counts.
+            // The end is checked before the read, so that all data written before the end is read first.
             let end = self.end.withLock { $0 }
             let count = try self.reading.read(into: buffer)
             if count > 0 { return count }

@@ -1,7 +1,7 @@
 internal import Crypto
 internal import Linux
 
-/// Content by digest. A blob is there whole or not at all: it is written beside, checked, and renamed into place.
+/// Stores blobs by digest. A blob appears atomically: it is written elsewhere, verified, and renamed into place.
 struct ContentStore: Sendable {
     let paths: ImagePaths
 
@@ -16,12 +16,12 @@ struct ContentStore: Sendable {
         }
     }
 
-    /// A blob's bytes on disk, whatever a manifest says of them.
+    /// Returns a blob's actual size on disk, whatever a manifest claims.
     func size(of digest: ImageDigest) throws -> Int64 {
         try Descriptor(path: self.paths.blob(digest), .readOnly).size()
     }
 
-    /// Stores bytes at hand.
+    /// Stores a blob from memory and returns its digest.
     @discardableResult
     func store(_ bytes: [UInt8]) throws -> ImageDigest {
         let digest = ImageDigest(of: bytes)
@@ -29,11 +29,10 @@ struct ContentStore: Sendable {
         return digest
     }
 
-    /// Moves a file in after checking that its content is what its digest says; without an expectation any content is
-    /// taken.
+    /// Moves a file into the store, after checking its digest against `expected` if that is given.
     /// - Parameters:
-    ///   - digest: of the file, where it is known; it is computed otherwise.
-    ///   - isDurable: whether its bytes are on the disk for sure.
+    ///   - digest: the file's digest if it is known; it is computed otherwise.
+    ///   - isDurable: whether the file has already been synced to disk.
     @discardableResult
     func adopt(
         file: String,

@@ -1,13 +1,13 @@
 internal import Linux
 
-/// The room on a directory's disk, of which a part stays free for others: a fiftieth, at most a gigabyte.
+/// Checks the free space on a directory's disk, keeping 2% of it (at most 1 GiB) free for others.
 struct DiskRoom {
     private static let reserveBytesMax: UInt64 = 1 << 30
 
     let directory: String
     var system: any SystemCalls = LinuxSystemCalls()
 
-    /// Throws `exhausted`, saying how much is missing, unless so many bytes more fit.
+    /// Throws `exhausted`, saying how much is missing, unless `bytes` more bytes fit.
     func check(bytes: Int64, for subject: String) throws {
         let disk = try self.system.usage(ofFileSystemAt: self.directory)
         let needed = min(disk.capacityBytes / 50, Self.reserveBytesMax) + UInt64(clamping: bytes)
@@ -24,7 +24,7 @@ struct DiskRoom {
         }
     }
 
-    /// A failed write in the words of whoever has to make room; any other error as it is.
+    /// Turns an out-of-space error into one that names the disk; returns any other error unchanged.
     func explain(_ error: any Error) -> any Error {
         guard let failure = error as? SyscallError, failure.isForLackOfSpace else { return error }
         return RuntimeError(.exhausted, "no space left on the disk of \(self.directory)", cause: failure)

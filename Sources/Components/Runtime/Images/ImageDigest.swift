@@ -6,7 +6,7 @@ package struct ImageDigest: Hashable, Sendable, Codable, CustomStringConvertible
     /// The digits.
     package let hex: String
 
-    /// Nil when the text is no digest of the one kind that is supported.
+    /// Parses a digest; returns nil unless it is a valid SHA-256 digest.
     package init?(_ text: some StringProtocol) {
         guard text.utf8.starts(with: "sha256:".utf8) else { return nil }
         let digits = text.dropFirst(7)
@@ -15,7 +15,7 @@ package struct ImageDigest: Hashable, Sendable, Codable, CustomStringConvertible
         self.hex = String(digits)
     }
 
-    /// Of bytes at hand.
+    /// Computes the digest of some bytes.
     package init(of bytes: [UInt8]) {
         self.init(SHA256.hash(data: bytes))
     }

@@ -6,10 +6,10 @@ package struct ImageDescriptor: Codable, Hashable, Sendable {
     package var platform: ImagePlatform?
     package var annotations: [String: String]?
 
-    /// The name of an image in a layout, as containerd has it.
+    /// Returns the name of an image in an OCI layout, by containerd's rules.
     /// - Parameters:
-    ///   - given: the name for images that have none. A layout may say a tag alone, which is then one of this name.
-    ///   - today: as in `2026-01-31`; it names what has but a tag.
+    ///   - given: the name for images that have none. If the layout has only a tag, the tag is added to this name.
+    ///   - today: a date like `2026-01-31`, used to name an image that has only a tag if no name is given.
     func imageName(given: String?, today: String) -> String? {
         if let name = self.annotations?["io.containerd.image.name"], !name.isEmpty { return name }
         guard let name = self.annotations?["org.opencontainers.image.ref.name"], !name.isEmpty else { return given }
@@ -26,7 +26,7 @@ package struct ImagePlatform: Codable, Hashable, Sendable, CustomStringConvertib
     package var os: String
     package var variant: String?
 
-    /// A variant for this platform serves on that one. Notes on other variants are for `unknown/unknown`.
+    /// True if an image for this platform runs on `machine`. Attestations have the platform `unknown/unknown`.
     func runs(on machine: ImagePlatform) -> Bool {
         self.os == machine.os && self.architecture == machine.architecture
     }
@@ -36,7 +36,7 @@ package struct ImagePlatform: Codable, Hashable, Sendable, CustomStringConvertib
         [self.os, self.architecture, self.variant].compactMap { $0 }.joined(separator: "/")
     }
 
-    /// Of the machine that this program was built for.
+    /// The platform that this program was built for.
     package static var current: ImagePlatform {
         #if arch(arm64)
             ImagePlatform(architecture: "arm64", os: "linux", variant: "v8")
@@ -65,10 +65,10 @@ package struct ImageManifest: Codable, Sendable {
         return silent.count == 1 ? silent.first : nil
     }
 
-    /// The variant to use here, or an error that names those that there are.
+    /// Returns the variant for this machine, or throws an error that lists the available platforms.
     func variantForThisMachine(of subject: String) throws -> ImageDescriptor {
         if let variant = self.variant(for: .current) { return variant }
-        // Some variants are notes on others, for no platform.
+        // Attestations are listed as variants, but belong to no platform.
         let offered = (self.manifests ?? []).compactMap(\.platform).filter { $0.os != "unknown" }.map(\.description)
         let list = offered.isEmpty ? "none" : offered.joined(separator: ", ")
         throw RuntimeError(

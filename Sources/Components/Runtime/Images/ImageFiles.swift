@@ -1,7 +1,7 @@
 internal import Linux
 
-/// The files of an image layout or archive, by their names in it. Links count inside only: neither they, `..` nor an
-/// absolute name lead out of the directory.
+/// The files of an image layout or archive, by their names in it. Names are resolved within the directory: neither
+/// symlinks, `..` nor absolute paths can lead out of it.
 struct ImageFiles {
     private let root: Descriptor
 
@@ -13,7 +13,7 @@ struct ImageFiles {
     func open(_ name: String) throws -> Descriptor {
         let file: Descriptor
         do {
-            // Whoever opens a named pipe would wait for its writer.
+            // The open is non-blocking, because opening a FIFO would otherwise wait for a writer.
             file = try Descriptor(inRoot: self.root, path: name, [.readOnly, .nonblocking])
         } catch {
             throw RuntimeError(.corrupt, "\(name) is missing in the image archive", cause: error)

@@ -1,4 +1,4 @@
-/// All images of a store; the file behind it is the truth.
+/// The index of all images in a store. Its file on disk is authoritative.
 struct ImageIndex: Codable, Sendable {
     var images: [ImageRecord] = []
 
@@ -23,8 +23,8 @@ struct ImageIndex: Codable, Sendable {
         return self.images.first { $0.tags.contains(tagged) }
     }
 
-    /// Adds an image or its new names. A tag belongs to one image: another that had it loses it, and with the last one
-    /// what kept it on a full disk.
+    /// Adds an image, or new names for it. A tag belongs to one image, so any other image loses it. An image that loses
+    /// its last tag is also unpinned.
     mutating func insert(_ record: ImageRecord) {
         for index in self.images.indices where self.images[index].id != record.id {
             guard self.images[index].tags.contains(where: record.tags.contains) else { continue }
@@ -43,7 +43,7 @@ struct ImageIndex: Codable, Sendable {
         }
     }
 
-    /// Takes a name off an image; an image without names is gone. An id takes all names off.
+    /// Removes a tag from an image, or the whole image if it is the last tag or `text` is an ID or a digest.
     mutating func remove(_ text: String) {
         guard let found = self.find(text), let index = self.images.firstIndex(where: { $0.id == found.id }) else {
             return

@@ -16,6 +16,6 @@ package struct ImageRecord: Codable, Sendable, Hashable {
     package var blobs: [ImageDigest]
     /// The user that the image names, if it names one.
     package var user: String
-    /// Kept by whoever collects garbage, until somebody removes it.
+    /// True if garbage collection keeps the image. It can still be removed explicitly.
     package var isPinned: Bool
 }

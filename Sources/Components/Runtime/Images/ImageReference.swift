@@ -9,7 +9,7 @@ package struct ImageReference: Hashable, Sendable, CustomStringConvertible {
     package var tag: String?
     package var digest: ImageDigest?
 
-    /// Nil when the text breaks the rules for names.
+    /// Parses an image reference; returns nil if it is invalid.
     package init?(_ text: String) {
         var rest = text[...]
         if let at = rest.firstIndex(of: "@") {

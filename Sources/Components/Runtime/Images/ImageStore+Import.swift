@@ -16,7 +16,7 @@ extension ImageStore {
         }
     }
 
-    /// An index may point to another, but nobody needs many.
+    /// The limit on nested image indexes.
     static let indexesMax = 4
 
     /// The source of an import's image files.
@@ -29,10 +29,9 @@ extension ImageStore {
     }
 
     /// Imports the images of an OCI layout (a directory, or an archive of one) or of a `docker save` archive, and
-    /// answers them. Images that the file does not name get `name`, if given.
+    /// returns them. Images that the file does not name get `name`, if given.
     ///
-    /// They are pinned: what is collected on a full disk is pulled anew when a pod wants it, and no registry need have
-    /// these.
+    /// The images are pinned, because a garbage-collected image must be pulled again and no registry may have these.
     package func importImages(from path: String, name: String? = nil) async throws -> [ImageRecord] {
         try await self.ingest {
             try await BlockingWork.run {
@@ -51,7 +50,7 @@ extension ImageStore {
 
     private func importAll(_ source: Source) throws -> [ImageRecord] {
         let images = try self.importEach(source)
-        // One that has several names was imported under each, and has got all of them in the end.
+        // An image with several names was imported once per name, and its last record has all of them.
         return images.indices.filter { position in
             !images[(position + 1)...].contains { $0.id == images[position].id }
         }.map { images[$0] }
@@ -99,7 +98,7 @@ extension ImageStore {
         }
     }
 
-    /// The manifest for this machine behind an index or a manifest, with all it points to in the store.
+    /// Resolves an index or manifest to the manifest for this machine, and stores all that it refers to.
     private func resolve(_ outer: ImageDigest, from source: Source) throws -> ImageDigest {
         var digest = outer
         for _ in 0..<Self.indexesMax {
@@ -138,7 +137,7 @@ extension ImageStore {
         let layers = try entry.layers.map { layer -> ImageDescriptor in
             let file = try source.files.open(layer)
             let size = try file.size()
-            // Two layers of one archive may be links to the same file, so that none is moved away.
+            // The file is copied, not moved, because two layers of one archive may be links to the same file.
             let digest = try self.adopt(file, expecting: nil, isOwn: false)
             return ImageDescriptor(
                 mediaType: "application/vnd.oci.image.layer.v1.tar",

@@ -5,9 +5,9 @@ package import Logging
 extension ImageStore {
     private static let layersAtATime = 3
 
-    /// Fetches an image from its registry. What is in the store already is not fetched again; the image becomes visible
-    /// when all of it is there and unpacked. What several pulls want at once is fetched and unpacked by one of them.
-    /// - Parameter hosts: where the images of registries are.
+    /// Pulls an image from its registry. Content that is already in the store is not fetched again, and the image
+    /// becomes visible once it is complete and unpacked. Concurrent pulls fetch and unpack shared content only once.
+    /// - Parameter hosts: the hosts that serve each registry's images.
     package func pull(
         _ name: String,
         from hosts: RegistryHosts = RegistryHosts(),
@@ -83,21 +83,21 @@ extension ImageStore {
     private func storeManifest(_ name: String, _ client: RegistryClient) async throws -> ImageDigest {
         if let digest = ImageDigest(name), self.content.contains(digest) { return digest }
         let bytes = try await client.manifest(name)
-        // Several pulls may have it at hand at once, and would write the same file.
+        // The write is serialized, because concurrent pulls would write the same file.
         return try await self.turns.run(ImageDigest(of: bytes).description) { try self.content.store(bytes) }
     }
 
-    /// Throws before all of the room is filled in vain.
+    /// Throws if the missing blobs do not fit, before their download fills the disk in vain.
     private func checkRoom(for descriptors: [ImageDescriptor]) throws {
         var seen: Set<ImageDigest> = []
         let missing = descriptors.filter { seen.insert($0.digest).inserted && !self.content.contains($0.digest) }
-        // The sizes are the manifest's word, and may be any numbers.
+        // The sizes are clamped, because they come from the manifest and may be any number.
         let bytes = missing.reduce(0) { $0 + min(max(0, $1.size), 1 << 40) }
         if bytes > 0 { try self.room.check(bytes: bytes, for: "the image") }
     }
 
-    /// Fetches and unpacks the last of some layers. It is put in its place when those below are there; of them, too,
-    /// each is fetched by whoever comes first.
+    /// Fetches and unpacks the last of the given layers, and puts it in place after the layers below it. Each layer is
+    /// fetched by the first task that needs it.
     private func install(
         _ layers: ArraySlice<(ImageDescriptor, LayerStore.Layer)>,
         _ client: RegistryClient
@@ -121,7 +121,7 @@ extension ImageStore {
         }
     }
 
-    /// Fetches content unless it is there. A layer's is unpacked while it comes: then that is the answer.
+    /// Fetches a blob unless it is in the store. A given `layer` is unpacked during the download and returned.
     private func fetch(
         _ descriptor: ImageDescriptor,
         unpacking layer: LayerStore.Layer? = nil,
@@ -142,7 +142,7 @@ extension ImageStore {
             file.finish(isWhole: true)
             let unpacked = await unpacking
             try await BlockingWork.run {
-                // Unpacking has made durable what is on the disk.
+                // Unpacking has already synced the file system.
                 _ = try self.content.adopt(
                     file: file.path,
                     of: descriptor.digest,
@@ -154,7 +154,7 @@ extension ImageStore {
         }
     }
 
-    /// Nil where it fails: whether it was the content's fault is seen once all of that is there.
+    /// Unpacks a layer during its download; nil on failure. A bad layer is diagnosed once the download is complete.
     private func unpack(_ layer: LayerStore.Layer?, from file: ArrivingFile) async -> LayerStore.Unpacked? {
         guard let layer else { return nil }
         return try? await BlockingWork.run(.arrivals) {

@@ -1,7 +1,7 @@
 internal import Linux
 
 extension ImageStore {
-    /// Makes an image visible whose content is all in the store: unpacks its layers, then names it. Blocks.
+    /// Registers an image whose content is all in the store: unpacks its layers, then adds it to the index. Blocks.
     func register(
         _ parts: ImageParts,
         tags: [String],
@@ -22,7 +22,7 @@ extension ImageStore {
             isPinned: isPinned
         )
         try self.change { index in
-            // Another image's removal may have swept away what no name held yet.
+            // The removal of another image may have collected parts that no index entry referred to yet.
             let isWhole =
                 record.blobs.allSatisfy(self.content.contains)
                 && self.layerDirectories(record).allSatisfy(Files.exists)

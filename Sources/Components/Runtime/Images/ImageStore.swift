@@ -3,17 +3,18 @@ internal import Linux
 internal import Synchronization
 internal import Wire
 
-/// The images of a node, on disk. Several processes may use one store: changes happen under a file lock, and every look
-/// reads the file again if it has changed.
+/// The images of a node, on disk. Several processes may use one store: changes happen under a file lock, and every
+/// lookup rereads the index if it has changed.
 ///
-/// An image is visible only when all of it is there: content checked, layers unpacked, names written last.
+/// An image is visible only when it is complete: its content is verified and its layers are unpacked before its names
+/// are written.
 package final class ImageStore: Sendable {
     let paths: ImagePaths
     let content: ContentStore
     let layers: LayerStore
     let clock: any WallClock
     var room: DiskRoom { DiskRoom(directory: self.paths.root) }
-    /// For what pulls have in common: content by its digest, layers by name.
+    /// Serializes the work that concurrent pulls share: on blobs by digest, and on layers by name.
     let turns = Turns()
 
     private struct Cache {
@@ -24,7 +25,7 @@ package final class ImageStore: Sendable {
     /// True if a failed pull or import left data behind.
     private let hasRemains = Atomic(false)
 
-    /// Opens the store in a directory, which is made if missing. Layers hold set-uid programs: no other user gets in.
+    /// Opens the store in a directory, creating it if missing. Only root may enter, as layers hold setuid programs.
     package init(directory: String, clock: any WallClock = SystemWallClock()) throws {
         self.paths = ImagePaths(root: directory)
         self.content = ContentStore(paths: self.paths)
@@ -57,7 +58,7 @@ package final class ImageStore: Sendable {
         try JSONFile.decode(ImageConfiguration.self, from: try self.content.read(image.id), "configuration \(image.id)")
     }
 
-    /// Takes a name away, and what no other image and no container needs. An unknown name is no error. Blocks.
+    /// Removes a name, and the content that no other image or container needs. An unknown name is not an error. Blocks.
     package func remove(_ text: String, layersInUse: Set<String>) throws {
         do {
             try self.change { $0.remove(text) }
@@ -65,15 +66,15 @@ package final class ImageStore: Sendable {
             try Files.remove(self.paths.reserve)
             try self.change { $0.remove(text) }
         }
-        // Room may be needed at once: whoever is at work sees what it misses, and fetches it again.
+        // Space may be needed at once, so garbage is collected even during a pull, which then refetches what it lost.
         if try !self.sweep(layersInUse: layersInUse) { try self.collectGarbage(layersInUse: layersInUse) }
         self.takeReserve()
     }
 
-    /// Takes room that the removal of an image needs on a full disk: the index is written anew for it.
+    /// Reserves the disk space that is needed to rewrite the index when an image is removed from a full disk.
     private func takeReserve() {
         guard !Files.exists(self.paths.reserve) else { return }
-        // Without room now there is some after the next removal.
+        // If there is no space now, there will be after the next removal.
         try? Files.replace(self.paths.reserve, with: Array(repeating: 0xff, count: 1 << 20), durable: false)
     }
 
@@ -108,8 +109,8 @@ package final class ImageStore: Sendable {
 
     // MARK: ingest
 
-    /// Runs a pull or an import, which puts parts into the store before an image is there that needs them. What is left
-    /// of one that failed is removed at once, or when the last of those at work has ended.
+    /// Runs a pull or an import, which stores parts before any image refers to them. The leftovers of a failed one are
+    /// removed at once, or when the last pull or import in progress has ended.
     func ingest<Result: Sendable>(_ body: () async throws -> Result) async throws -> Result {
         do {
             let result = try await self.whileAtWork(body)
@@ -118,8 +119,8 @@ package final class ImageStore: Sendable {
         } catch {
             let failure = self.room.explain(error)
             self.hasRemains.store(true, ordering: .relaxed)
-            // Where the network failed, the kubelet tries again soon, and goes on with what has come. Unstructured on
-            // purpose: whoever gives up a pull must not leave its parts.
+            // After a network failure the parts are kept, because the kubelet retries soon and can reuse them. The task
+            // is unstructured on purpose: a cancelled pull must still clean up.
             if (failure as? RuntimeError)?.code != .unavailable { await Task { await self.removeRemains() }.value }
             throw failure
         }
@@ -131,8 +132,8 @@ package final class ImageStore: Sendable {
         return try await body()
     }
 
-    /// To be called before anything is put into the store. As long as the answer lives, nobody sweeps there. What is on
-    /// its way although nobody is at work was left by somebody who was killed, and goes first. Blocks.
+    /// Takes the shared ingest lock, which must be held while anything is put into the store; no sweep runs until the
+    /// result is released. If no other ingest is running, first removes what a killed process left. Blocks.
     func beginIngest() throws -> Descriptor {
         let file = try Descriptor(path: self.paths.ingestLock, [.readWrite, .create])
         if try file.lock() { try? self.emptyIngest() }
@@ -146,15 +147,15 @@ package final class ImageStore: Sendable {
 
     private func removeRemains() async {
         let isDone = try? await BlockingWork.run {
-            // Of layers, those alone that were unpacked here: of others, containers may be in the making.
+            // Only layers that this process unpacked are removed, because containers may be being created from others.
             try self.sweep(layersInUse: Set(try Files.names(in: self.paths.layers)).subtracting(self.layers.unclaimed))
         }
-        // What does not go now goes after the next pull, or when the runtime cleans up.
+        // Whatever is not removed now is removed after the next pull, or when the runtime cleans up.
         if isDone == true { self.hasRemains.store(false, ordering: .relaxed) }
     }
 
-    /// Removes what pulls and imports have left that failed or were killed, unless somebody is at work now: then it
-    /// answers false. Blocks.
+    /// Removes the leftovers of failed or killed pulls and imports. Returns false without doing so if a pull or import
+    /// is in progress. Blocks.
     @discardableResult
     func sweep(layersInUse: Set<String>) throws -> Bool {
         let file = try Descriptor(path: self.paths.ingestLock, [.readWrite, .create])
@@ -170,7 +171,7 @@ package final class ImageStore: Sendable {
         return try body()
     }
 
-    /// The layers that some container stands on now, whichever process made it.
+    /// Returns the layers that containers have mounted now, whichever process created those containers.
     private func mountedLayers() throws -> Set<String> {
         let prefix = self.paths.layers + "/"
         let entries = try LinuxSystemCalls().mountTable().entries
@@ -178,7 +179,7 @@ package final class ImageStore: Sendable {
         let lower = overlays.flatMap(\.superOptions).filter { $0.hasPrefix("lowerdir=") }
         let directories = lower.flatMap { $0.dropFirst("lowerdir=".count).split(separator: ":") }
         let stacked = directories.filter { $0.hasPrefix(prefix) }.map { String($0.dropFirst(prefix.count)) }
-        // Others are bound by themselves, which tells only where on their disk they are (`HostMounts`).
+        // Other layers are bind-mounted (`HostMounts`), and the mount table shows only their path on their disk.
         let bound = entries.map { $0.root.split(separator: "/").suffix(2) }.filter { $0.first == "layers" }
         return Set(stacked + bound.compactMap { $0.last.map(String.init) })
     }

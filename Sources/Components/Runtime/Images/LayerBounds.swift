@@ -5,7 +5,7 @@ struct LayerBounds {
     /// Layers of many gigabytes exist; a terabyte is a bomb.
     private static let bytesMax: Int64 = 1 << 40
     private static let entriesMax = 4_000_000
-    /// The disk is looked at each time that so much was announced.
+    /// The number of declared bytes between two checks of the disk's free space.
     private static let stepBytes: Int64 = 64 << 20
     private static let stepEntries = 10_000
 
@@ -15,7 +15,7 @@ struct LayerBounds {
     private var entries = 0
     private var unchecked: (bytes: Int64, entries: Int) = (0, 0)
 
-    /// - Parameter subject: what is unpacked, as errors say it.
+    /// - Parameter subject: the name of the archive in error messages.
     init(directory: String, subject: String = "layer", system: any SystemCalls = LinuxSystemCalls()) {
         self.room = DiskRoom(directory: directory, system: system)
         self.subject = subject
@@ -24,7 +24,7 @@ struct LayerBounds {
     /// Counts an entry before it is written; throws when it is too much.
     mutating func add(bytes size: Int64) throws {
         let size = max(0, size)
-        // The size is the archive's word: it may be any number.
+        // The size comes from the archive, and may be any number.
         guard size <= Self.bytesMax - self.bytes else {
             throw RuntimeError(.corrupt, "\(self.subject) is larger than a terabyte")
         }

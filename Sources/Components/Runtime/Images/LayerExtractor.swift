@@ -10,7 +10,7 @@ enum LayerExtractor {
     struct Content: Sendable {
         /// The digest of the uncompressed layer.
         var diffID: ImageDigest
-        /// Directories that the layer needs but does not list, so that they are as the layers below have them.
+        /// The directories that the layer needs but does not list. They take their attributes from the layers below.
         var undescribed: TextSet
     }
 
@@ -19,7 +19,7 @@ enum LayerExtractor {
         try self.extract(try ArchiveReader(path: archive), to: directory)
     }
 
-    /// Blocks until done, and then all that was written to the disk before is durable.
+    /// Extracts a layer, and blocks until done. Afterwards, all earlier writes to the file system are durable.
     static func extract(_ reader: ArchiveReader, to directory: String) throws -> Content {
         var writer = try TreeWriter(root: directory)
         var bounds = LayerBounds(directory: directory)

@@ -8,11 +8,11 @@ final class LayerStore: Sendable {
     /// A layer of an image, on those below it.
     struct Layer: Sendable {
         var blob: ImageDigest
-        /// Of the uncompressed content.
+        /// The digest of the uncompressed content.
         var diffID: ImageDigest
-        /// Of all layers up to this one.
+        /// The digest that identifies this layer together with all layers below it.
         var chainID: ImageDigest
-        /// The names of those below, topmost first.
+        /// The names of the layers below, topmost first.
         var below: [String]
 
         var name: String { ImagePaths.name(self.chainID) }
@@ -39,15 +39,15 @@ final class LayerStore: Sendable {
     /// The directory overlayfs stacks.
     func directory(_ name: String) -> String { "\(self.paths.layers)/\(name)" }
 
-    /// Layers that were unpacked here for images that are not there yet.
+    /// The layers that this process has unpacked for images that are not registered yet.
     var unclaimed: Set<String> { self.unclaimedNames.withLock { $0 } }
 
-    /// An image is there that needs these layers, or they are gone.
+    /// Removes layers from `unclaimed`, because an image now refers to them or they were deleted.
     func forget(_ names: [String]) { self.unclaimedNames.withLock { $0.subtract(names) } }
 
     func contains(_ layer: Layer) -> Bool { Files.exists(self.directory(layer.name)) }
 
-    /// Unpacks a layer unless that was done; those below have to be there. Blocks.
+    /// Unpacks a layer unless it is already unpacked. The layers below must be in place. Blocks.
     func unpack(_ layer: Layer) throws {
         if self.contains(layer) { return }
         try self.place(try self.extract(layer) { try ArchiveReader(path: self.paths.blob(layer.blob)) }, as: layer)
@@ -59,7 +59,7 @@ final class LayerStore: Sendable {
         fileprivate var undescribed: TextSet
     }
 
-    /// Unpacks a layer, whatever is below it. The answer is to be put in its place, or to be discarded. Blocks.
+    /// Unpacks a layer into a temporary directory. The caller must `place` or `discard` the result. Blocks.
     func extract(_ layer: Layer, _ open: () throws -> ArchiveReader) throws -> Unpacked {
         let temporary = "\(self.paths.ingest)/layer-\(RandomID.make())"
         try Files.makeDirectories(temporary)
@@ -79,7 +79,7 @@ final class LayerStore: Sendable {
         }
     }
 
-    /// Puts a layer in its place, on those below, which have to be there. Blocks.
+    /// Moves an unpacked layer into place. The layers below must be in place already. Blocks.
     func place(_ unpacked: Unpacked, as layer: Layer) throws {
         do {
             let below = layer.below.map(self.directory)

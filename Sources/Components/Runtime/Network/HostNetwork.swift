@@ -8,7 +8,7 @@ struct HostNetwork {
     private static let ipv6Suffix = " of IPv6"
 
     private let links: HostLinks
-    /// The chains of nftables' tables `nat` that have rules; those of IPv6 with a suffix.
+    /// The non-empty chains of the nftables `nat` tables. The names of IPv6 chains have `ipv6Suffix` appended.
     private let chains: Set<String>
 
     /// - Parameter hasPorts: whether any pod has ports on the host.

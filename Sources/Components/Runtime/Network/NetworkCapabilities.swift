@@ -4,7 +4,7 @@ internal import Wire
 /// A pod's capability arguments, for the CNI plugins that declare them (CNI conventions, "Dynamic Plugin specific
 /// fields").
 enum NetworkCapabilities {
-    /// By capability; one that the pod asks nothing of is left out.
+    /// Returns the arguments by capability, without capabilities that the pod does not use.
     static func make(_ config: CRI.PodSandboxConfig) throws -> [String: JSONValue] {
         var result: [String: JSONValue] = [:]
         let ports = config.portMappings.filter { $0.hostPort > 0 }.map(Self.port)
@@ -30,7 +30,7 @@ enum NetworkCapabilities {
 
     // MARK: bandwidth
 
-    /// Bits a second in and out; bursts are as good as unlimited.
+    /// Returns the ingress and egress rates in bits per second. Bursts are practically unlimited.
     private static func bandwidth(_ annotations: [String: String]) throws -> JSONValue? {
         var value: JSONObject = [:]
         for direction in ["ingress", "egress"] {

@@ -5,7 +5,7 @@ internal import Linux
 struct NetworkPlugins: Sendable {
     /// The search path for CNI plugins.
     let directories: [String]
-    /// A plugin that writes nothing for so long is given up.
+    /// The time after which a plugin that writes nothing is considered hung.
     private static let silenceMilliseconds: Int32 = 60_000
     static let interface = "eth0"
 
@@ -51,7 +51,7 @@ struct NetworkPlugins: Sendable {
                     previous: list.version.hasPrefix("0.3") ? nil : result
                 )
             } catch {
-                // The others must still let go of what they hold.
+                // The other plugins must still release their resources.
                 failure = failure ?? error
             }
         }

@@ -2,14 +2,14 @@ internal import Documents
 
 /// The CNI configuration that `martlet up` writes where nothing else configures the pod network.
 package enum NetworkTemplate {
-    /// The plugins that it names.
+    /// The CNI plugins that the configuration uses.
     static let plugins = ["bridge", "host-local", "portmap"]
 
-    /// A bridge with addresses from one range per IP family, masquerading what leaves it, and host ports.
+    /// Returns a configuration with a bridge, addresses from one range per IP family, masquerading and host ports.
     ///
-    /// `masquerades` is off where the service proxy's own rules do it, which need no iptables.
-    /// `dataDirectory` remembers which address is whose; it belongs into the state directory, so that a reset or a
-    /// reboot forgets it.
+    /// `masquerades` is off if the service proxy's own rules, which need no iptables, do the masquerading.
+    /// `dataDirectory` records the address allocations. It should be in the state directory, so that a reset or a
+    /// reboot clears it.
     package static func bridge(
         name: String = "martlet",
         bridge: String = "martlet0",

@@ -6,11 +6,11 @@ package struct AttachedSandbox: Sendable {
     package let pod: (namespace: String, name: String, uid: String)
     /// The sandbox's labels, among which the kubelet puts the pod's.
     package let labels: [String: String]
-    /// The primary one first.
+    /// The pod's addresses, the primary one first.
     package let addresses: [String]
 }
 
-/// A part of the runtime's process that must know of pods' addresses before their status does: NetworkPolicy.
+/// An in-process observer, such as NetworkPolicy enforcement, that needs pods' addresses before their status has them.
 package protocol PodNetworkObserver: Sendable {
     /// Called for a new sandbox, in which no container starts before it returns; an error fails RunPodSandbox.
     func admit(_ sandbox: AttachedSandbox) async throws

@@ -4,8 +4,8 @@ internal import Linux
 internal import Logging
 internal import Wire
 
-/// The CNI networks of sandboxes: attached, released, and attached anew when something of them is taken away.
-/// A pod's veth pair is made by the `bridge` plugin that `NetworkTemplate` names.
+/// Attaches sandboxes to their CNI networks, releases them, and reattaches them if a host resource was removed. A pod's
+/// veth pair is made by the `bridge` plugin that `NetworkTemplate` names.
 final class PodNetworks: Sendable {
     private let context: RuntimeContext
     private let records: RecordStore
@@ -54,7 +54,7 @@ final class PodNetworks: Sendable {
         return AttachedSandbox(id: record.id, pod: pod, labels: record.config.labels, addresses: network.addresses)
     }
 
-    /// CNI DEL, and the end of the network namespace. Blocks.
+    /// Runs CNI DEL and removes the network namespace. Blocks.
     func release(_ record: SandboxRecord) throws {
         let path = self.context.paths.networkNamespace(record.id)
         // Without a result an ADD may still have gone half-way before a crash: then the current list is undone.
@@ -88,7 +88,7 @@ final class PodNetworks: Sendable {
     /// The interval for checking the host network resources that pods depend on.
     private static let networkCheckInterval = Duration.seconds(5)
 
-    /// Attaches pods anew whose links, gateway or host ports somebody took away, until the task is cancelled.
+    /// Reattaches pods whose links, gateway or host port rules were removed, until the task is cancelled.
     func keepAttached() async {
         var failed: Set<String> = []
         while (try? await self.context.clock.tick(every: Self.networkCheckInterval)) != nil {
@@ -105,7 +105,7 @@ final class PodNetworks: Sendable {
         }
     }
 
-    /// The sandboxes that miss something, with what it is.
+    /// Returns the sandboxes that have lost host network resources, each with what is missing.
     private func cutOffSandboxes() -> [(id: String, missing: Set<String>)] {
         let attached = self.records.sandboxes.all.filter { $0.isReady && $0.network?.anchors != nil }
         let hasPorts = attached.contains { !$0.config.portMappings.isEmpty }
@@ -138,7 +138,7 @@ final class PodNetworks: Sendable {
         }
     }
 
-    /// - Returns: whether that had to be done: a pod that was being stopped misses its links, too.
+    /// - Returns: whether the pod was reattached. A pod that was being stopped also lacks its links, and is skipped.
     private func reattach(_ id: String) async throws -> Bool {
         guard let record = self.records.sandboxes[id], record.isReady, let old = record.network else { return false }
         var pod = try Self.pod(id, record.config, path: self.context.paths.networkNamespace(id))
@@ -156,7 +156,7 @@ final class PodNetworks: Sendable {
             }
         }
         self.records.sandboxes.note(id) { $0.network = network }
-        // Everybody knows the pod by its address: with another one it needs a new sandbox.
+        // Others know the pod by its address, so a pod whose address has changed needs a new sandbox.
         if network.addresses != old.addresses {
             self.monitor.becameUseless(id)
             try await self.admit(record, to: network)

@@ -3,24 +3,24 @@ internal import Wire
 
 /// The runtime's persistent record of a container; one file each.
 struct ContainerRecord: StoredRecord {
-    /// The label by which a sandbox's containers are found: no client's has an empty name.
+    /// The index label that holds a container's sandbox ID. Its name is empty, so that no client's label collides.
     static let sandboxLabel = ""
 
     /// created → running → exited
     enum State: String, Codable {
-        /// The files are being made; found after a crash, it is undone.
+        /// The container's files are being created. A container found in this state after a crash is removed.
         case creating
         case created, running, exited
     }
 
     var id: String
     var sandboxID: String
-    /// The CRI message it was made from.
+    /// The CRI configuration that the container was created from.
     private var configuration: RecordedMessage<CRI.ContainerConfig>
     /// The image's configuration digest, and the name it is reported by.
     var imageID: String
     var imageReference: String
-    /// Unpacked layers it stands on, which must stay.
+    /// The unpacked layers that the container uses, which must not be removed.
     var layers: [String]
     var state: State = .creating
     /// Nanoseconds since the Unix epoch; 0: has not happened.
@@ -31,11 +31,11 @@ struct ContainerRecord: StoredRecord {
     var reason = ""
     /// The exit message; for a created container, the reason why its start will fail.
     var message = ""
-    /// The signal that asks it to end.
+    /// The signal that asks the container to stop.
     var stopSignal: Int32
     /// The log file's path; empty: no log.
     var logPath: String
-    /// Its control group.
+    /// The container's cgroup.
     var cgroup: String
     /// The user it runs as.
     var user: ProcessUser
@@ -64,7 +64,7 @@ struct ContainerRecord: StoredRecord {
         self.user = user
     }
 
-    /// The CRI message it was made from.
+    /// The CRI configuration that the container was created from.
     var config: CRI.ContainerConfig {
         get { self.configuration.content }
         set { self.configuration.content = newValue }
@@ -81,6 +81,6 @@ struct ContainerRecord: StoredRecord {
 struct ProcessUser: Codable, Hashable, Sendable {
     var user: UInt32
     var group: UInt32
-    /// With `group` among them.
+    /// The supplementary groups, including `group`.
     var additionalGroups: [UInt32]
 }

@@ -9,7 +9,7 @@ struct RecordStore: Sendable {
         self.containers = try RecordTable(directory: paths.containerRecords)
     }
 
-    /// The oldest first.
+    /// Returns a sandbox's containers, oldest first.
     func containers(ofSandbox id: String) -> [ContainerRecord] {
         self.containers.all(with: [ContainerRecord.sandboxLabel: id])
     }
@@ -17,13 +17,13 @@ struct RecordStore: Sendable {
     /// True if `catchUp` has a file to write.
     var isBehind: Bool { self.sandboxes.isBehind || self.containers.isBehind }
 
-    /// Writes the files that are behind what has happened; throws while there is no room.
+    /// Writes the records whose files are out of date. Throws while the disk is full.
     func catchUp() throws {
         try self.sandboxes.catchUp()
         try self.containers.catchUp()
     }
 
-    /// The record of a container in which something can be run now.
+    /// Returns the record of a running container, given its ID or an ID prefix. Throws if it is not running.
     func runningContainer(_ prefix: String) throws -> ContainerRecord {
         guard let id = self.containers.id(prefix), let record = self.containers[id] else {
             throw RuntimeError(.notFound, "container \(prefix) not found")
@@ -34,6 +34,6 @@ struct RecordStore: Sendable {
         return record
     }
 
-    /// The layers that containers stand on, which no image removal may take away.
+    /// The layers that containers use, which the removal of an image must keep.
     var layersInUse: Set<String> { Set(self.containers.all.flatMap(\.layers)) }
 }

@@ -7,25 +7,25 @@ protocol StoredRecord: Codable, Sendable {
     var id: String { get }
     /// Nanoseconds since the Unix epoch.
     var createdAt: Int64 { get }
-    /// By which it is found without a look at the others. They never change.
+    /// The labels by which the record is indexed. They never change.
     var indexedLabels: [String: String] { get }
 }
 
-/// Records of one kind: in memory for every call, in files for the next start.
+/// A table of records of one kind, kept in memory for lookups and in files for the next start.
 ///
-/// What is about to be made is written down first (`insert`, `update`): a full disk refuses it, and nothing has
-/// changed. What has happened (`note`) is so whether it can be written or not: the file follows when there is room
-/// (`catchUp`).
+/// An intent is written before it is carried out (`insert`, `update`), so on a full disk the operation fails and
+/// nothing has changed. A fact (`note`) is recorded in memory even if it cannot be written, and its file is written
+/// when there is space (`catchUp`).
 ///
 /// A file is replaced by rename, so that a runtime that is killed at any instant finds the old record or the new. Power
-/// loss may lose the latest changes; but then nothing runs any more that they would be needed for.
+/// loss may lose the latest changes, but then nothing that needs them is still running.
 ///
 /// State: `Mutex`, which no call holds while it writes. Changes of one record wait for each other.
 final class RecordTable<Record: StoredRecord>: Sendable {
     private struct State {
         var records: [String: Record] = [:]
         var labels = LabelIndex()
-        /// Those whose files lack what is in memory.
+        /// The IDs of the records whose files are out of date.
         var unwritten: Set<String> = []
     }
 
@@ -40,7 +40,7 @@ final class RecordTable<Record: StoredRecord>: Sendable {
 
     private let directory: String
     private let state = Mutex(State())
-    /// Each for some of the records.
+    /// The file locks, each shared by the records whose IDs hash to it.
     private let fileLocks = (0..<64).map { _ in FileLock() }
 
     /// Reads what is on disk; a record that cannot be read is left for the caller to clean up.
@@ -61,7 +61,7 @@ final class RecordTable<Record: StoredRecord>: Sendable {
 
     var all: [Record] { self.all(with: [:]) }
 
-    /// Those that have all of these labels, the oldest first.
+    /// Returns the records that have all of these labels, oldest first.
     func all(with labels: [String: String]) -> [Record] {
         let found = self.state.withLock { state -> [Record] in
             guard let ids = state.labels.ids(with: labels) else { return Array(state.records.values) }
@@ -74,7 +74,7 @@ final class RecordTable<Record: StoredRecord>: Sendable {
         self.state.withLock { $0.records.values.first(where: condition) }
     }
 
-    /// The id that a client means: itself or, as clients shorten it, its unambiguous start.
+    /// Resolves a full ID or an unambiguous ID prefix to the full ID.
     func id(_ prefix: String) -> String? {
         self.state.withLock { state in
             if state.records[prefix] != nil { return prefix }
@@ -97,7 +97,7 @@ final class RecordTable<Record: StoredRecord>: Sendable {
         self.add(record)
     }
 
-    /// Changes a record before what it tells of is made. An unknown id is no error.
+    /// Changes a record before the action that it describes is carried out. An unknown ID is not an error.
     func update(_ id: String, _ change: (inout Record) -> Void) throws {
         try self.fileLock(id).hold {
             guard var record = self[id] else { return }
@@ -107,8 +107,8 @@ final class RecordTable<Record: StoredRecord>: Sendable {
         }
     }
 
-    /// Records what has happened.
-    /// - Returns: whether the next start will know it.
+    /// Records a change that has already happened, even if the file cannot be written.
+    /// - Returns: whether it was written to disk.
     @discardableResult
     func note(_ id: String, _ change: (inout Record) -> Void) -> Bool {
         self.fileLock(id).hold {
@@ -135,7 +135,7 @@ final class RecordTable<Record: StoredRecord>: Sendable {
     /// True if `catchUp` has a file to write.
     var isBehind: Bool { self.state.withLock { !$0.unwritten.isEmpty } }
 
-    /// Writes the files that are behind; throws while there is no room.
+    /// Writes the records whose files are out of date. Throws while the disk is full.
     func catchUp() throws {
         for id in self.state.withLock({ $0.unwritten }).sorted() { try self.update(id) { _ in } }
     }
@@ -159,7 +159,7 @@ final class RecordTable<Record: StoredRecord>: Sendable {
     }
 }
 
-/// Finds records by their labels without a look at the others: a kubelet asks for one pod among many all the time.
+/// An index of records by label, because a kubelet constantly queries for one pod among many.
 private struct LabelIndex: Sendable {
     private struct Label: Hashable {
         var name: String
@@ -176,7 +176,7 @@ private struct LabelIndex: Sendable {
         for (name, value) in labels { self.ids.remove(id, from: Label(name: name, value: value)) }
     }
 
-    /// The records that have all of these labels; nil where none is asked for.
+    /// Returns the IDs of the records that have all of these labels; nil if `labels` is empty.
     func ids(with labels: [String: String]) -> Set<String>? {
         var found: Set<String>?
         for (name, value) in labels {

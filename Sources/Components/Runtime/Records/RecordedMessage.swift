@@ -1,13 +1,13 @@
 internal import FoundationEssentials
 internal import Wire
 
-/// A message in a record: its bytes in the file, itself in memory, where every list of pods looks at it.
+/// A message in a record. It is stored as protobuf bytes, and kept decoded in memory because every list call reads it.
 struct RecordedMessage<Content: TypedMessage & Sendable>: Codable, Sendable {
     var content: Content
 
     init(_ content: Content) { self.content = content }
 
-    /// It was encoded here, so it decodes; a damaged file gives an empty one.
+    /// Decodes the stored bytes. They were encoded here, so only a damaged file fails, and gives an empty message.
     init(from decoder: any Decoder) throws {
         let bytes = try decoder.singleValueContainer().decode(Data.self)
         self.content = (try? Content(protobuf: Array(bytes))) ?? Content()

@@ -4,19 +4,19 @@ internal import Wire
 /// The runtime's persistent record of a pod sandbox; one file each.
 struct SandboxRecord: StoredRecord {
     var id: String
-    /// The CRI message it was made from.
+    /// The CRI configuration that the sandbox was created from.
     private var configuration: RecordedMessage<CRI.PodSandboxConfig>
     var runtimeHandler: String
     /// Nanoseconds since the Unix epoch.
     var createdAt: Int64
-    /// Set before anything is made, cleared when all of it is there: what is found half-made after a crash is undone.
+    /// False until all parts of the sandbox exist. An incomplete sandbox that is found after a crash is removed.
     var isComplete = false
     var isReady = false
     /// Nil on the host's network, and after the network was taken down.
     var network: NetworkResult?
-    /// The group its containers go below.
+    /// The parent cgroup of the sandbox's containers.
     var cgroupParent: String
-    /// The groups that had to be made for that; they are removed with the sandbox.
+    /// The cgroup directories that had to be created for `cgroupParent`. They are removed with the sandbox.
     var madeGroups: [String] = []
 
     init(
@@ -33,12 +33,12 @@ struct SandboxRecord: StoredRecord {
         self.cgroupParent = cgroupParent
     }
 
-    /// The CRI message it was made from.
+    /// The CRI configuration that the sandbox was created from.
     var config: CRI.PodSandboxConfig { self.configuration.content }
 
     var indexedLabels: [String: String] { self.config.labels }
 
-    /// The ids of its user namespace; nil in the host's. What is recorded was checked before.
+    /// The ID mappings of the sandbox's user namespace, validated at creation; nil if it uses the host's.
     var identities: IdentityMap? { (try? IdentityMap(self.namespaces)) ?? nil }
 
     /// The sandbox's namespace sharing options.

@@ -2,8 +2,8 @@ internal import Linux
 internal import Wire
 
 extension IdentityMap {
-    /// The ids of a pod's own user namespace; nil where it is in the host's.
-    /// - Throws: where it lacks root, or where other namespaces are the host's, which would not belong to it.
+    /// Reads the ID mappings of a pod's user namespace; nil if the pod uses the host's.
+    /// - Throws: if root is not mapped, or if the pod shares a namespace of the host, which it would not own.
     init?(_ options: CRI.NamespaceOption) throws {
         let wanted = options.usernsOptions
         guard options.underlying.has(5), wanted.mode != .node else { return nil }

@@ -9,7 +9,8 @@ enum PodParameters {
         "kernel.shmmni", "kernel.shm_rmid_forced",
     ]
 
-    /// In a network of the pod's own nobody is in the way: any user may listen on any port, and ping.
+    /// The defaults for a pod's own network namespace, where they affect nobody else: any user may bind any port, and
+    /// ping.
     private static let ofNetwork = [
         "net.ipv4.ip_unprivileged_port_start": "0", "net.ipv4.ping_group_range": "0 2147483647",
     ]
@@ -35,7 +36,7 @@ enum PodParameters {
 
     /// The reason why a sysctl is not allowed; nil if it is.
     private static func complaint(_ name: String, _ options: CRI.NamespaceOption) -> String? {
-        // Slashes stand for dots in a component's name: two would lead up in the file system.
+        // Slashes stand for dots within a component, so two would become `..` in the file system.
         let parts = name.split(separator: ".", omittingEmptySubsequences: false)
         guard !parts.contains(where: { $0.allSatisfy { $0 == "/" } }) else { return "is not a valid name" }
         if Self.ofIPC.contains(name) || name.hasPrefix("fs.mqueue.") {
@@ -44,7 +45,7 @@ enum PodParameters {
         if name.hasPrefix("net.") {
             return options.network == .node ? "is not allowed with hostNetwork" : nil
         }
-        // The pod's UTS namespace goes with its network.
+        // A pod has its own UTS namespace whenever it has its own network namespace.
         if name == "kernel.domainname", options.network != .node { return nil }
         return "is not namespaced"
     }

@@ -32,7 +32,7 @@ extension RuntimePaths {
             processes: options.pid == .pod ? directory + "/pid" : nil,
             users: record.identities == nil ? nil : directory + "/user",
             hostname: self.hostname(of: record, config),
-            // Containers may write to these, so also a pod on the host's network has its own.
+            // Containers may write to these files, so even a pod on the host's network gets its own copies.
             hostsFile: directory + "/hosts",
             hostnameFile: directory + "/hostname",
             resolverFile: directory + "/resolv.conf",

@@ -15,14 +15,14 @@ struct SandboxManager: Sendable {
     let networks: PodNetworks
     let containers: ContainerManager
 
-    /// Makes a pod's sandbox. Repeating the call with the same metadata answers the sandbox that is there.
+    /// Creates a pod's sandbox. A repeated call with the same metadata returns the existing sandbox.
     func runSandbox(_ config: CRI.PodSandboxConfig, handler: String) async throws -> String {
         guard self.handlers.names.contains(handler) else {
             throw RuntimeError(.notFound, "no runtime handler \(handler)")
         }
         try Self.check(config)
         let name = config.metadata
-        // Equal requests one after the other: the second finds what became of the first.
+        // Identical requests are serialized, so that the second sees the result of the first.
         let turn = "sandbox \(name.namespace)/\(name.name)/\(name.uid)/\(name.attempt)"
         return try await self.operations.run(turn) {
             if let present = try await self.presentSandbox(name) { return present }
@@ -30,14 +30,14 @@ struct SandboxManager: Sendable {
         }
     }
 
-    /// The sandbox of an earlier request for the same name.
+    /// Returns the ID of the sandbox that an earlier request with the same metadata created, if any.
     private func presentSandbox(_ name: CRI.PodSandboxMetadata) async throws -> String? {
         guard let found = self.records.sandboxes.first(where: { $0.config.metadata == name }) else { return nil }
         return try await self.operations.run(found.id) {
             // It may have been removed meanwhile.
             guard let present = self.records.sandboxes[found.id] else { return nil }
             guard present.isComplete else {
-                // What failed half-way could not be taken back then.
+                // An earlier creation failed half-way, and could not be rolled back at the time.
                 try await self.forget(sandbox: present.id)
                 return nil
             }
@@ -63,7 +63,7 @@ struct SandboxManager: Sendable {
             do {
                 try await self.make(record)
             } catch {
-                // What cannot be taken back now is by the next request for the name, or by `removeRemains`.
+                // Whatever cannot be undone now is undone by the next request for the name, or by `removeRemains`.
                 try? await self.forget(sandbox: id)
                 throw error
             }
@@ -104,8 +104,8 @@ struct SandboxManager: Sendable {
 
     // MARK: stop and remove
 
-    /// Ends the pod's containers and gives back all that only running ones need: network, shim, namespaces, mounts. The
-    /// sandbox can no longer be used. An unknown id is no error.
+    /// Kills the pod's containers and releases what only running containers need: the network, shim, namespaces and
+    /// mounts. The sandbox can no longer be used. An unknown ID is not an error.
     func stopSandbox(_ id: String) async throws {
         guard let id = self.records.sandboxes.id(id) else { return }
         try await withThrowingTaskGroup(of: Void.self) { group in
@@ -145,14 +145,14 @@ struct SandboxManager: Sendable {
         }
     }
 
-    /// Takes down a sandbox, whatever of it is there, and removes its record.
+    /// Tears down whatever exists of a sandbox, and removes its record.
     func forget(sandbox id: String) async throws {
         try await self.unmake(id)
         try self.records.sandboxes.remove(id)
     }
 
-    /// Takes down whatever of a sandbox is there. Each step stands alone, so that one that fails keeps none from
-    /// running; the first failure is thrown when all were tried.
+    /// Tears down whatever exists of a sandbox. A failed step does not stop the others; the first failure is thrown
+    /// after all steps were tried.
     func unmake(_ id: String) async throws {
         await self.shims.stop(id)
         let record = self.records.sandboxes[id]

@@ -5,7 +5,7 @@ internal import Wire
 struct SandboxNamespaces: Sendable {
     let context: RuntimeContext
 
-    /// Makes them, and pins the namespaces to files.
+    /// Creates the namespaces, files and mounts, and pins the namespaces to files.
     func make(for record: SandboxRecord) throws {
         let (config, files) = (record.config, self.context.paths.files(of: record))
         var pin = NamespacePin(paths: [:], identities: record.identities)
@@ -36,7 +36,7 @@ struct SandboxNamespaces: Sendable {
         }
     }
 
-    /// Ends the pod's own process and takes off what is mounted in the sandbox's directory.
+    /// Kills the holder of the PID namespace, and unmounts the mounts in the sandbox's directory.
     func release(_ id: String) {
         self.releaseProcesses(id)
         for name in ["shm", "ipc", "uts", "pid", "user"] {
@@ -44,7 +44,7 @@ struct SandboxNamespaces: Sendable {
         }
     }
 
-    /// False after a reboot, which takes the namespaces away.
+    /// True if the sandbox's namespaces still exist. A reboot destroys them.
     func isPinned(_ record: SandboxRecord) -> Bool {
         let files = self.context.paths.files(of: record)
         guard let path = files.network ?? files.ipc else { return Files.exists(self.context.paths.sandbox(record.id)) }
@@ -98,8 +98,8 @@ struct SandboxNamespaces: Sendable {
         }
     }
 
-    /// The holder of a sandbox that has one, if it lives. Its number may have come to mean another process, which is
-    /// then in another namespace.
+    /// Returns the sandbox's holder process if it has one that is alive. The process's PID namespace is checked,
+    /// because the PID may have been reused.
     func holder(of id: String) -> (pid: Int32, handle: ProcessHandle)? {
         let directory = self.context.paths.sandbox(id)
         guard let pid = Files.line(directory + "/holder.pid").flatMap({ Int32($0) }),

@@ -2,14 +2,14 @@ internal import Linux
 internal import RPC
 internal import Wire
 
-/// The CRI's RuntimeService on a router: turns requests into calls of the engine, and what it answers into messages.
+/// The CRI RuntimeService: turns requests into calls of the engine, and their results into responses.
 struct CRIService: Sendable {
     let engine: RuntimeEngine
     let streaming: StreamingServer
 
     private typealias Methods = CRI.RuntimeService
 
-    /// Adds every method. Those that are not supported say so.
+    /// Registers every method. Unsupported methods return an `unimplemented` error.
     func register(on router: GRPCRouter) {
         self.registerRuntime(router)
         self.registerSandboxes(router)

@@ -63,7 +63,7 @@ struct ImageCRIService: Sendable {
             $0.pinned = image.isPinned
             $0.spec = CRI.ImageSpec { $0.image = image.id.description }
             let name = String(image.user.prefix { $0 != ":" })
-            // The kubelet checks runAsNonRoot by it.
+            // The kubelet uses this to check `runAsNonRoot`.
             if let number = Int64(name) {
                 $0.uid = CRI.Int64Value { $0.value = number }
             } else {

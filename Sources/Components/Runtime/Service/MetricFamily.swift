@@ -10,14 +10,14 @@ struct MetricFamily: Sendable {
     struct Usage {
         var cpu: CRI.CpuUsage
         var memory: CRI.MemoryUsage
-        /// Nil of pods.
+        /// The usage of the writable layer; nil for a pod.
         var layer: CRI.FilesystemUsage?
-        /// Only pods have them.
+        /// The interface counters, which only pods have.
         var network: [NetworkCounters] = []
         var processes: UInt64?
     }
 
-    /// The labels that say whose a number is; those of its own follow.
+    /// The labels that identify a metric's pod or container. The family's own labels follow them.
     static let ownerLabels = ["container", "id", "image", "name", "namespace", "pod"]
 
     private let name: String
@@ -51,7 +51,7 @@ struct MetricFamily: Sendable {
     /// - Parameter owner: the values of `ownerLabels`.
     func metrics(of usage: Usage, owner: [String]) -> [CRI.Metric] {
         self.values(usage).map { value in
-            // Without a time: it was measured just now.
+            // The timestamp is left unset, which means that the value was measured just now.
             CRI.Metric {
                 $0.name = self.name
                 $0.metricType = self.type

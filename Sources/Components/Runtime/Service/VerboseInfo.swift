@@ -13,7 +13,7 @@ struct VerboseInfo: Sendable {
     private static let runtimeType = "io.containerd.martlet.v1"
 
     func info(of record: ContainerRecord) async throws -> [String: String] {
-        // One that has ended has neither a process nor a bundle.
+        // A container that has exited has neither a process nor a bundle.
         let pid = try? await self.shims.state(of: record).pid
         let specification = try? JSONFile.read(
             JSONValue.self,
@@ -31,7 +31,7 @@ struct VerboseInfo: Sendable {
 
     func info(of record: SandboxRecord) async throws -> [String: String] {
         let files = self.context.paths.files(of: record)
-        // Tools enter the pod by it: without a process of its own, any of the pod's serves.
+        // Tools enter the pod through this PID. If the sandbox has no process, any of its containers' will do.
         var pid = self.namespaces.holder(of: record.id)?.pid ?? 0
         let running = self.records.containers(ofSandbox: record.id).first { $0.state == .running }
         if pid == 0, let running {
@@ -74,7 +74,7 @@ struct VerboseInfo: Sendable {
 }
 
 extension JSONValue {
-    /// A message with the names of its declaration.
+    /// Converts a protobuf message, with the field names of its schema as keys.
     fileprivate init(_ message: Message) {
         var members: JSONObject = [:]
         for entry in message.setFields {

@@ -13,7 +13,7 @@ struct BundledShim {
     private let offset: Int64
     private let sizeBytes: Int
 
-    /// Nil where this program has no shim behind it.
+    /// Returns nil if no shim is appended to this program.
     init?() {
         guard let file = try? Descriptor(path: Self.program, .readOnly), let size = try? file.size() else { return nil }
         let end = size - Int64(Self.trailerBytes)
@@ -27,7 +27,7 @@ struct BundledShim {
         self.sizeBytes = sizeBytes
     }
 
-    /// Unpacks the shim unless it is there, in place of other versions, and returns its path. Running shims go on.
+    /// Unpacks the shim if necessary, replacing other versions, and returns its path. Running shims are not affected.
     func install(in directory: String) throws -> String {
         let path = "\(directory)/\(self.digest)/\(RuntimeConfiguration.shimName)"
         guard !Files.exists(path) else { return path }

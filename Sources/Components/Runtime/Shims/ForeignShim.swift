@@ -16,8 +16,8 @@ enum ForeignShim {
         return server
     }
 
-    /// Makes a pod's directory one that the shim starts in: with the annotation that all the pod's containers have, by
-    /// which the shim knows its own, and a file for what the shim itself says.
+    /// Prepares a pod's directory for starting the shim: writes the sandbox ID annotation, by which the shim groups the
+    /// pod's containers, and creates the shim's log file.
     static func prepare(_ sandboxID: String, in directory: String) throws {
         let bundle: JSONValue = .object([
             "annotations": .object(["io.kubernetes.cri.sandbox-id": .string(sandboxID)])

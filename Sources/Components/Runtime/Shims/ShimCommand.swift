@@ -1,13 +1,13 @@
 internal import Linux
 
-/// Calls of a shim's program that end by themselves.
+/// Runs short-lived commands of a shim's program.
 enum ShimCommand {
-    /// On a starved machine the smallest program takes its time to begin.
+    /// The silence timeout. It is long, because even a small program starts slowly on an overloaded machine.
     private static let silenceMilliseconds: Int32 = 60_000
     private static let complaintBytesMax = 4096
 
-    /// Runs a call to its end, and answers what it wrote. Blocks.
-    /// - Parameter failure: begins the message of the error, which ends with the program's own words.
+    /// Runs a command to completion and returns its stdout. Blocks.
+    /// - Parameter failure: the start of the error message, which ends with the program's stderr.
     static func run(_ command: Child, failure: String) throws -> [UInt8] {
         let complaints = try Descriptor.pipe()
         try complaints.reading.setNonblocking(true)
@@ -21,7 +21,7 @@ enum ShimCommand {
         return outcome.output
     }
 
-    /// The lines that wait in a pipe, as one.
+    /// Returns the text that is waiting in a pipe, joined into one line.
     private static func text(in pipe: Descriptor) -> String {
         withUnsafeTemporaryAllocation(byteCount: Self.complaintBytesMax, alignment: 1) { buffer in
             let count = (try? pipe.read(into: buffer)) ?? 0

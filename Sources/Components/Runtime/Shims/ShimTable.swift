@@ -48,7 +48,7 @@ actor ShimTable {
         return self.connect(sandboxID, to: try Self.socket(String(decoding: address, as: UTF8.self), of: sandboxID))
     }
 
-    /// The shim of a pod, if one was started; whether it still lives shows the first call.
+    /// Returns the client for a pod's shim, if one was started. Only the first call shows whether the shim is alive.
     func find(_ sandboxID: String) throws -> TTRPCClient {
         if let client = self.clients[sandboxID] { return client }
         return self.connect(sandboxID, to: try self.socket(sandboxID))
@@ -63,8 +63,8 @@ actor ShimTable {
 
     private func addressFile(_ sandboxID: String) -> String { self.paths.sandbox(sandboxID) + "/address" }
 
-    /// A connection to the pod's shim that carries no calls: its end is the shim's. Nil when the shim is gone; one that
-    /// is slow, on a busy machine or one that was suspended, is waited for.
+    /// Opens an idle connection to the pod's shim, which closes when the shim exits. Returns nil if the shim is gone,
+    /// and waits for a shim that is slow (on a busy or suspended machine).
     /// - Throws: when the task is cancelled.
     func contact(_ sandboxID: String) async throws -> (any Channel)? {
         while let path = try? self.socket(sandboxID) {
@@ -100,7 +100,7 @@ actor ShimTable {
         do {
             _ = try await client.call(ShimTask.TaskService.shutdown, request, timeout: .seconds(5))
         } catch let error as GRPCStatus where error.code == .deadlineExceeded {
-            // Without its address nobody would ever end it.
+            // The shim is killed, because nothing could stop it once its address is removed below.
             self.kill(sandboxID)
         } catch {}
         await client.shutdown()
@@ -113,7 +113,7 @@ actor ShimTable {
         let directory = self.paths.sandbox(sandboxID)
         guard let pid = Files.line(directory + "/shim.pid").flatMap({ Int32($0) }),
             let process = try? ProcessHandle(pid: pid),
-            // The number may have come to mean another, which works elsewhere.
+            // The PID may have been reused by another process, which would have another working directory.
             let own = Files.identity(of: directory), let found = Files.identity(of: "/proc/\(pid)/cwd"), own == found
         else { return }
         try? process.signal(Signal.kill)

@@ -1,7 +1,7 @@
 internal import Linux
 
-/// The AppArmor profile of containers that ask for none by name: they may do all that they have the rights for inside,
-/// but not touch what of the host shows in `/proc` and `/sys`, nor mount.
+/// The default AppArmor profile. Containers may do anything that their privileges allow inside, but may not mount or
+/// touch the parts of the host that show in `/proc` and `/sys`.
 enum AppArmorDefault {
     static let name = "martlet-default"
     private static let parser = "/sbin/apparmor_parser"
@@ -12,7 +12,7 @@ enum AppArmorDefault {
             && Files.exists(self.parser)
     }
 
-    /// Gives it to the kernel, in place of what an earlier version gave. Blocks.
+    /// Loads the profile into the kernel, replacing any earlier version. Blocks.
     static func load() throws {
         let child = Child(path: self.parser, arguments: ["--replace", "--skip-cache"])
         let outcome = try child.run(input: Array(self.text.utf8), silenceMilliseconds: 30_000)

@@ -14,7 +14,7 @@ enum AppArmorProfile {
         return name
     }
 
-    /// Without a word the default holds.
+    /// Returns the requested profile's name: the default profile if none is specified, and nil for unconfined.
     private static func wanted(_ security: CRI.LinuxContainerSecurityContext) -> String? {
         if security.underlying.has(16) {
             return switch security.apparmor.profileType {

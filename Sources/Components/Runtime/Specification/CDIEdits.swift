@@ -32,7 +32,7 @@ struct CDIEdits: Decodable, Sendable {
 
         var kind: String
         var devices: [Device]
-        /// For every container that gets one of the devices.
+        /// The edits for every container that gets one of the devices.
         var containerEdits: CDIEdits?
     }
 
@@ -77,7 +77,7 @@ struct CDIEdits: Decodable, Sendable {
         return edits.compactMap(\.self)
     }
 
-    /// One vendor's broken file does not keep the devices of others from working.
+    /// Reads all CDI specifications. A broken file is skipped, so that other vendors' devices still work.
     private static func read(_ directories: [String]) -> (documents: [Document], unreadable: [String]) {
         var (documents, unreadable): ([Document], [String]) = ([], [])
         for directory in directories {
@@ -96,7 +96,7 @@ struct CDIEdits: Decodable, Sendable {
         return (documents, unreadable)
     }
 
-    /// Blocking: it looks at the host's device nodes.
+    /// Applies the edits to an OCI specification. Blocking, because it reads the host's device nodes.
     func apply(to specification: inout OCISpecification) throws {
         guard self.intelRdt == nil, self.netDevices == nil else {
             throw RuntimeError(
@@ -112,7 +112,7 @@ struct CDIEdits: Decodable, Sendable {
         for mount in self.mounts ?? [] {
             let path = mount.containerPath
             specification.mounts.removeAll { $0.destination == path }
-            // It must not hide what is mounted below it.
+            // The mount is inserted before any mounts below it, so that it does not hide them.
             let place = specification.mounts.firstIndex { $0.destination.hasPrefix(path + "/") }
             specification.mounts.insert(
                 .init(destination: path, type: mount.type ?? "", source: mount.hostPath, options: mount.options ?? []),

@@ -3,7 +3,7 @@ internal import Wire
 
 /// Linux capabilities by name.
 enum CapabilityNames {
-    /// In the order of their numbers.
+    /// All capability names, in the order of their numbers.
     static let all: [String] = [
         "CHOWN", "DAC_OVERRIDE", "DAC_READ_SEARCH", "FOWNER", "FSETID", "KILL", "SETGID", "SETUID", "SETPCAP",
         "LINUX_IMMUTABLE", "NET_BIND_SERVICE", "NET_BROADCAST", "NET_ADMIN", "NET_RAW", "IPC_LOCK", "IPC_OWNER",
@@ -19,21 +19,21 @@ enum CapabilityNames {
         "NET_BIND_SERVICE", "SYS_CHROOT", "KILL", "AUDIT_WRITE",
     ]
 
-    /// Those that this process may hand on: the kernel's, less what a host withholds even from root.
+    /// Returns the capabilities that this process can grant: its bounding set, which a host may restrict even for root.
     static func held(status: String = Files.line("/proc/self/status") ?? "") -> [String] {
         let mask = Self.mask("CapBnd", in: status) ?? .max
         return self.all.enumerated().filter { mask >> $0.offset & 1 == 1 }.map(\.element)
     }
 
-    /// One of the sets in a text like `/proc/self/status`, a bit for each capability.
+    /// Parses one capability set, as a bit mask, from a text like `/proc/self/status`.
     static func mask(_ set: String, in status: String) -> UInt64? {
         let line = status.split(separator: "\n").first { $0.hasPrefix(set + ":") }
         return line?.split(whereSeparator: \.isWhitespace).last.flatMap { UInt64($0, radix: 16) }
     }
 
-    /// The sets for a container.
+    /// Returns the capability sets for a container.
     ///
-    /// - Parameter known: those that can be had; more than them by name is an error, and "ALL" means them.
+    /// - Parameter known: the available capabilities, which "ALL" stands for. Adding any other one is an error.
     static func sets(
         _ wanted: CRI.Capability,
         isPrivileged: Bool,

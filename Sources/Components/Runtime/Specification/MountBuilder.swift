@@ -7,7 +7,7 @@ struct MountBuilder {
     let files: SandboxFiles
     let cgroups: CgroupLayout
     let isPrivileged: Bool
-    /// The pod has users of its own, to whom mounts from the host are locked.
+    /// True if the pod has its own user namespace, in which the flags of mounts from the host are locked.
     var hasOwnUsers = false
 
     private typealias Mount = OCISpecification.Mount

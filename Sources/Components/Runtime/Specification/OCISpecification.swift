@@ -10,7 +10,7 @@ struct OCISpecification: Codable, Sendable {
     var mounts: [Mount]
     var annotations: [String: String]
     var linux: Linux
-    /// By the point of the container's life at which they run.
+    /// The hooks, by the lifecycle point at which they run.
     var hooks: [String: [Hook]]?
 
     struct Hook: Codable, Sendable {

@@ -2,7 +2,7 @@ internal import Linux
 
 /// A process's OOM score adjustment: at -1000 it is never killed, at 1000 first.
 enum OOMScore {
-    /// `CAP_SYS_RESOURCE`: whoever has it may lower a score.
+    /// The number of `CAP_SYS_RESOURCE`, which allows lowering a score.
     private static let capability = 24
 
     /// The lowest score this process may give; nil when it may give any. Without the capability the kernel refuses
@@ -14,7 +14,7 @@ enum OOMScore {
         return Int(own) ?? 0
     }
 
-    /// Of this process.
+    /// Returns the lowest score that this process may set, from its files in `/proc/self`.
     static func lowest() -> Int? {
         Self.lowest(
             status: Files.line("/proc/self/status") ?? "",

@@ -10,7 +10,7 @@ enum SeccompProfile {
         capabilities: [String]
     ) throws -> JSONValue? {
         if security.privileged { return nil }
-        // Without the field, the older one by name counts.
+        // If the `seccomp` field is not set, the deprecated profile path applies.
         guard security.underlying.has(15) else { return try self.named(security.seccompProfilePath, capabilities) }
         switch security.seccomp.profileType {
         case .runtimeDefault: return self.usual(capabilities: capabilities)
@@ -41,13 +41,13 @@ enum SeccompProfile {
         return value
     }
 
-    /// Refuses what is not known to be harmless; a container with a capability may use the calls it is for.
+    /// Returns the default profile, which allows only calls known to be harmless and those of the given capabilities.
     static func usual(capabilities: [String]) -> JSONValue {
         let held = Set(capabilities.map { String($0.dropFirst(4)) })
         var allowed = SeccompSyscalls.always
         for entry in SeccompSyscalls.byCapability where held.contains(entry.capability) { allowed += entry.names }
         var rules = [self.rule(allowed, action: "SCMP_ACT_ALLOW")]
-        // Ways of looking like an older kernel or another machine that programs do use.
+        // These are the personalities that real programs use to emulate an older kernel or another machine.
         for persona: Int64 in [0, 8, 0x2_0000, 0x2_0008, 0xffff_ffff] {
             rules.append(
                 self.rule(
@@ -57,9 +57,9 @@ enum SeccompProfile {
                 )
             )
         }
-        // All families but AF_ALG (38), which leads into drivers that few others reach, and AF_VSOCK (40), which leads
-        // out of the machine past every network rule. Those above are named one by one: the filter compares 64 bits, of
-        // which the kernel takes 32, so that a number above all may be any.
+        // All families are allowed except AF_ALG (38), which exposes rarely reached drivers, and AF_VSOCK (40), which
+        // leaves the machine past every network rule. The higher families are listed one by one: the filter compares 64
+        // bits but the kernel uses 32, so a "greater than" rule could be passed for any family.
         rules.append(
             self.rule(
                 ["socket"],
@@ -80,7 +80,7 @@ enum SeccompProfile {
             // Processes and threads, but no new namespaces: all CLONE_NEW flags must be clear.
             let flags = self.argument(0, value: 0x7e02_0000, comparison: "SCMP_CMP_MASKED_EQ")
             rules.append(self.rule(["clone"], action: "SCMP_ACT_ALLOW", arguments: [flags]))
-            // clone3 has its flags in memory, out of a filter's sight: as on an older kernel, libraries fall back.
+            // A filter cannot see clone3's flags, which are in memory. ENOSYS makes libraries fall back to clone.
             rules.append(self.rule(["clone3"], action: "SCMP_ACT_ERRNO", arguments: [], errno: 38))
         }
         return .object([

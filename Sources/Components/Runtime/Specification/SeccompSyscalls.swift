@@ -1,6 +1,6 @@
 /// The system calls that the default seccomp profile allows.
 enum SeccompSyscalls {
-    /// For every container.
+    /// The calls that every container may use.
     static let always = names(
         """
         accept accept4 access adjtimex alarm bind brk cachestat capget capset chdir chmod chown chown32 clock_adjtime
@@ -43,7 +43,7 @@ enum SeccompSyscalls {
         """
     )
 
-    /// For containers that have a capability, beside what all have.
+    /// The additional calls that each capability allows.
     static let byCapability: [(capability: String, names: [String])] = [
         ("DAC_READ_SEARCH", names("open_by_handle_at")),
         (

@@ -24,7 +24,7 @@ struct SpecificationBuilder {
     let image: ImageConfiguration
     let user: ProcessUser
     let cgroup: String
-    /// The pid whose namespace is joined in the modes `TARGET` and `POD`; nil makes a new one.
+    /// The path of the PID namespace to join in the modes `TARGET` and `POD`; nil creates a new one.
     let processNamespace: String?
 
     private var security: CRI.LinuxContainerSecurityContext { self.config.linux.securityContext }
@@ -82,7 +82,7 @@ struct SpecificationBuilder {
         )
     }
 
-    /// A command of the pod replaces the image's entry point and its arguments; arguments alone replace those.
+    /// Returns the command line. `command` replaces the image's entrypoint and Cmd; `args` alone replace only its Cmd.
     private func arguments(_ process: ImageConfiguration.Process) throws -> [String] {
         let arguments: [String]
         if !self.config.command.isEmpty {
@@ -120,7 +120,7 @@ struct SpecificationBuilder {
 
     private func linux() -> OCISpecification.Linux {
         var resources = OCISpecification.Resources(self.config.linux.resources)
-        // The kubelet names a limit for each size of page; where nothing limits them there are none to be had.
+        // The kubelet sets a limit for each page size, which cannot be applied without the hugetlb controller.
         if !self.host.hasHugePageLimits { resources.hugepageLimits = nil }
         resources.devices =
             self.isPrivileged
@@ -137,7 +137,7 @@ struct SpecificationBuilder {
             devices: self.devices.map(\.node),
             maskedPaths: self.isPrivileged ? [] : self.security.maskedPaths,
             readonlyPaths: self.isPrivileged ? [] : self.security.readonlyPaths,
-            // runc makes the root private unless told; mounts that share need a root that does.
+            // runc makes the root private by default, but mounts that propagate need a root that propagates too.
             rootfsPropagation: propagations.contains(.propagationBidirectional)
                 ? "rshared" : propagations.contains(.propagationHostToContainer) ? "rslave" : nil
         )
@@ -151,7 +151,7 @@ struct SpecificationBuilder {
         if let path = self.sandboxFiles.ipc { result.append(.init(type: "ipc", path: path)) }
         if let path = self.sandboxFiles.users { result.append(.init(type: "user", path: path)) }
         if let path = self.sandboxFiles.uts { result.append(.init(type: "uts", path: path)) }
-        // A view of its own tree only makes sense where the tree holds the limits.
+        // A cgroup namespace only makes sense with cgroup v2, where the one tree holds all limits.
         if self.host.cgroups.isUnified, !self.isPrivileged { result.append(.init(type: "cgroup")) }
         return result
     }

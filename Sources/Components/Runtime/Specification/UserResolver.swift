@@ -1,7 +1,7 @@
 internal import Linux
 internal import Wire
 
-/// Finds out whom a container runs as, from what CRI and the image say and from the image's own `passwd` and `group`.
+/// Resolves a container's user and groups from the CRI request, the image config, and the image's `passwd` and `group`.
 struct UserResolver {
     /// The image's layers as directories, lowest first.
     let layers: [String]
@@ -12,7 +12,7 @@ struct UserResolver {
         var group: UInt32
     }
 
-    /// CRI's user (a number or a name) goes before the image's (`user[:group]`); nothing means root.
+    /// Resolves the user. CRI's user (an ID or a name) overrides the image's (`user[:group]`); the default is root.
     func resolve(_ context: CRI.LinuxContainerSecurityContext, imageUser: String) throws -> ProcessUser {
         guard context.underlying.has(5) || !context.runAsUsername.isEmpty || !context.underlying.has(12) else {
             throw RuntimeError(.invalidArgument, "run_as_group is set without run_as_user or run_as_username")
@@ -36,7 +36,7 @@ struct UserResolver {
         }
         var additional = context.supplementalGroups.map { UInt32(truncatingIfNeeded: $0) }
         if context.supplementalGroupsPolicy != .strict { additional += self.groups(ofMember: account.name) }
-        // Without it there, a process could leave its own group, and with that whatever the group is denied.
+        // The primary group is also a supplementary one, or a process could drop it and escape rules that deny it.
         if !additional.contains(group) { additional.insert(group, at: 0) }
         var seen: Set<UInt32> = []
         let unique = additional.filter { seen.insert($0).inserted }

@@ -30,7 +30,7 @@ struct ChannelRemoteCommand: WebSocketSession {
         { bytes in try await socket.send(self.channels.encode(channel: channel.rawValue, bytes)) }
     }
 
-    /// Sorts what the client sends until it closes.
+    /// Dispatches the client's messages to stdin and resize until the client closes the connection.
     private func receive(_ socket: WebSocketConnection, input: BytePipe?, resize: BytePipe?) async {
         var decoder = ChannelDecoder(self.channels)
         do {

@@ -1,7 +1,7 @@
 /// The result of a streamed command, as reported to its client.
 enum CommandOutcome: Hashable, Sendable {
     case exited(Int32, command: [String])
-    /// Streams of a container that runs on or has ended by itself.
+    /// An attach has ended, whether the container still runs or has exited.
     case detached
     case failed(String)
 
@@ -24,7 +24,7 @@ enum CommandOutcome: Hashable, Sendable {
         try JSONFile.encode(self.document)
     }
 
-    /// The text of earlier versions; nil for success, of which they say nothing.
+    /// The plain text outcome for earlier protocol versions; nil for success, which they do not report.
     var plainText: String? { self.document.message }
 
     private var document: Status {

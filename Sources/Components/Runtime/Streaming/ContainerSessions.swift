@@ -14,7 +14,7 @@ struct ContainerSessions: Sendable {
 
     // MARK: exec
 
-    /// Runs a command in a running container and answers what it wrote. After the timeout (0: none) it is killed.
+    /// Runs a command in a running container and returns its output. It is killed after the timeout (0 for none).
     func execSync(_ request: CRI.ExecSyncRequest) async throws -> CRI.ExecSyncResponse {
         guard !request.cmd.isEmpty else { throw RuntimeError(.invalidArgument, "command is empty") }
         let (output, error) = (CollectedOutput(), CollectedOutput())
@@ -96,7 +96,7 @@ struct ContainerSessions: Sendable {
             await process.delete()
             return status
         } catch {
-            // Unstructured on purpose: whoever gives up must not leave a command behind.
+            // The task is unstructured on purpose: a cancelled caller must not leave the command running.
             await Task {
                 _ = await process.end()
                 await process.delete()
@@ -135,14 +135,14 @@ struct ContainerSessions: Sendable {
         do {
             return try await process.wait(timeout: timeout)
         } catch let error as GRPCStatus where error.code == .deadlineExceeded {
-            // Where the shim was starved or suspended, it may have ended in time.
+            // If the shim was starved or suspended, the command may have exited in time.
             if let status = await process.end() { return status }
             let seconds = timeout?.components.seconds ?? 0
             throw RuntimeError(.deadlineExceeded, "command timed out after \(seconds) s")
         }
     }
 
-    /// Passes on what the client types and how large its terminal is, until it says no more.
+    /// Forwards the client's stdin and terminal sizes to the process, until the client's streams end.
     private static func feed(_ process: AddedProcess, through path: String, from streams: RemoteStreams) async {
         await withTaskGroup(of: Void.self) { group in
             if let resize = streams.resize {
@@ -161,13 +161,13 @@ struct ContainerSessions: Sendable {
         }
     }
 
-    /// Writes a client's input to a named pipe until either has enough.
+    /// Copies a client's input to a named pipe until either side closes.
     private static func copy(_ input: BytePipe, toPipe path: String) async {
         if let channel = try? await PipeChannels.writing(path) {
             try? await PipeChannels.copy(input, to: channel)
             try? await channel.close().get()
         }
-        // What still comes is for nobody, and must not hold up the connection.
+        // Further input is discarded, so that it does not block the connection.
         input.cancel()
     }
 
@@ -190,7 +190,7 @@ struct ContainerSessions: Sendable {
         }
     }
 
-    /// Hands over what the shim sends: frames of one byte that names the stream, four of length, and output.
+    /// Forwards the shim's frames to the client. A frame is a stream byte, a four-byte length, and the output.
     private static func deliver(_ socket: Descriptor, _ streams: RemoteStreams) async throws {
         var frames = AttachFrames()
         try await PipeChannels.socket(socket).executeThenClose { inbound in
@@ -199,7 +199,7 @@ struct ContainerSessions: Sendable {
                     do {
                         try await (stream == 2 ? streams.error : streams.output)?(output)
                     } catch {
-                        // The client is gone: so is this connection.
+                        // The client is gone, so the connection to the shim is closed too.
                         return
                     }
                 }
@@ -220,7 +220,7 @@ struct ContainerSessions: Sendable {
             if let input = streams.input {
                 group.addTask {
                     await Self.copy(input, toPipe: self.context.paths.inputPipe(record.id))
-                    // Once means: the first client's end of input is the container's.
+                    // With `stdinOnce`, the container's stdin closes when the first client's does.
                     if config.stdinOnce, !config.tty, !Task.isCancelled { await process.closeInput() }
                 }
             }
@@ -229,7 +229,7 @@ struct ContainerSessions: Sendable {
 }
 
 extension ContainerSessions {
-    /// Takes apart what a shim sends to those who are attached.
+    /// Parses the frames that a shim sends to attached clients.
     struct AttachFrames {
         private static let headBytes = 5
 
@@ -259,7 +259,7 @@ extension ContainerSessions {
 extension ContainerSessions {
     /// A terminal's size as clients send it.
     struct TerminalSize: Codable, Hashable, Sendable {
-        /// Bytes of one document.
+        /// The size limit of one JSON document.
         private static let bytesMax = 4096
 
         var width: UInt16
@@ -270,7 +270,7 @@ extension ContainerSessions {
             case height = "Height"
         }
 
-        /// Calls back for each size that comes. What is none is passed over.
+        /// Calls `body` for each size that arrives, skipping malformed documents.
         static func forEach(in pipe: BytePipe, _ body: @Sendable (TerminalSize) async -> Void) async {
             var text: [UInt8] = []
             while let bytes = await pipe.next() {
@@ -290,7 +290,7 @@ extension ContainerSessions {
 
 /// A command's captured output. Beyond the limit the command keeps running and the rest is dropped. State: `Mutex`.
 final class CollectedOutput: Sendable {
-    /// Other runtimes cut there, too.
+    /// The output limit, the same as in other runtimes.
     private static let bytesMax = 16 << 20
 
     private let collected = Mutex<[UInt8]>([])

@@ -5,7 +5,7 @@ internal import Transport
 /// A connection that is closed when nothing has passed over it for too long, not counting the time that the machine was
 /// suspended. State: `Mutex`.
 final class IdleWatch: ByteConnection {
-    /// As kubelets have it.
+    /// The idle timeout, the same as the kubelet's default in Kubernetes.
     private static let limit = Duration.seconds(4 * 3600)
 
     private let connection: any ByteConnection

@@ -9,7 +9,7 @@ final class OutputPump: Sendable {
     private struct State {
         var channel: (any Channel)?
         var pieces = 0
-        /// The client is behind: that is no silence.
+        /// True while a send to the client is in progress, which does not count as silence.
         var isSending = false
     }
 
@@ -50,12 +50,12 @@ final class OutputPump: Sendable {
         }
     }
 
-    /// The process has ended: ends the pump once nothing has come for a while. Until cancelled.
+    /// Closes the pump once no output has arrived for `idleTimeout`. Called after the process exits; cancellable.
     func windDown() async {
         var seen = self.state.withLock { $0.pieces }
         while (try? await self.clock.sleep(for: self.idleTimeout)) != nil {
             let state = self.state.withLock { $0 }
-            // On a starved machine the silence may be our own: what is in the pipe still has to come.
+            // On an overloaded machine the pump itself may have stalled, so the pipe must be empty too.
             if let channel = state.channel, state.pieces == seen, !state.isSending, !self.pipe.isReadable {
                 return channel.close(promise: nil)
             }

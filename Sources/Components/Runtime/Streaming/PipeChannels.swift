@@ -22,8 +22,8 @@ enum PipeChannels {
             .takingOwnershipOfDescriptor(output: try pipe.duplicate()).get()
     }
 
-    /// Writes all that comes, each piece once the one before is gone, so that nothing is left behind at the end. Throws
-    /// when nobody reads any more, or when cancelled; the channel is closed then.
+    /// Copies all input to the channel, flushing each piece before the next, so that nothing is lost at the end. Throws
+    /// when the reader is gone, or on cancellation, which closes the channel.
     static func copy(_ input: BytePipe, to channel: any Channel) async throws {
         try await withTaskCancellationHandler {
             while let bytes = await input.next() { try await channel.writeAndFlush(bytes).get() }
@@ -32,7 +32,7 @@ enum PipeChannels {
         }
     }
 
-    /// Carries a connected socket, each of whose directions ends by itself.
+    /// Wraps a connected socket in a channel that supports half-closure.
     static func socket(_ socket: Descriptor) async throws -> NIOAsyncChannel<ByteBuffer, Never> {
         try await ClientBootstrap(group: MultiThreadedEventLoopGroup.singleton)
             .channelOption(.allowRemoteHalfClosure, value: true)

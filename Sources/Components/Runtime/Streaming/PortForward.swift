@@ -53,7 +53,7 @@ struct PortForward: Sendable {
                         try await PipeChannels.copy(input, to: pod)
                         if !Task.isCancelled { try await pod.close(mode: .output).get() }
                     } catch {
-                        // The pod's side takes no more; what it sends still counts.
+                        // The pod accepts no more input, but its output is still forwarded.
                         input.cancel()
                     }
                 }
@@ -62,7 +62,7 @@ struct PortForward: Sendable {
                 } catch {
                     // Either side is gone.
                 }
-                // Whoever has closed its side of a forwarded connection is done with it.
+                // Once the output has ended, the forwarded connection is over.
                 input.cancel()
                 group.cancelAll()
             }

@@ -10,7 +10,7 @@ struct RemoteStreams: Sendable {
     var input: BytePipe?
     /// The terminal's sizes, as JSON documents one after the other.
     var resize: BytePipe?
-    /// Nil: not asked for.
+    /// The client's stdout; nil if it was not requested.
     var output: Sink?
     var error: Sink?
 }

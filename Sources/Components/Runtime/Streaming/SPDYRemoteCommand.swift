@@ -8,7 +8,7 @@ struct SPDYRemoteCommand: Sendable {
     /// The timeout for a client to create its streams.
     private static let streamCreationTimeout = Duration.seconds(30)
 
-    /// Of the remote command protocol: from 3 on a terminal has a size, from 4 on the outcome is a `Status`.
+    /// The remote command protocol's version. Version 3 added terminal sizes, and 4 a `Status` as the outcome.
     let version: Int
     let options: StreamTicket.Options
     let command: RemoteCommand

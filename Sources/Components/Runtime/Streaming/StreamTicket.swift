@@ -34,7 +34,7 @@ enum StreamTicket: Sendable {
         }
     }
 
-    /// Throws what other runtimes refuse too.
+    /// Throws for invalid combinations of streams, which other runtimes reject too.
     func validate() throws {
         guard let options = self.options else { return }
         guard !(options.terminal && options.error) else {

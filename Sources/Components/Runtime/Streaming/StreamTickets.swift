@@ -1,7 +1,7 @@
 internal import Core
 internal import Synchronization
 
-/// The tickets that were given out and not used, each under a secret name. State: `Mutex`.
+/// The tickets that were issued and not yet used, each under a secret name. State: `Mutex`.
 final class StreamTickets: Sendable {
     /// The TTL of an unused ticket.
     private static let lifetimeNanoseconds: Int64 = 60 * 1_000_000_000
@@ -33,7 +33,7 @@ final class StreamTickets: Sendable {
         return name
     }
 
-    /// The ticket of a name, which nobody gets again; nil when there is none, or none that is still good.
+    /// Removes and returns a ticket; nil if there is none or it has expired.
     func take(_ name: String) -> StreamTicket? {
         let now = self.clock.steady().nanosecondsSinceEpoch
         return self.entries.withLock { $0.removeValue(forKey: name) }.flatMap { $0.expiry > now ? $0.ticket : nil }

@@ -16,8 +16,8 @@ enum StreamUpgrade {
         headers.first("upgrade")?.lowercased() == "spdy/3.1"
     }
 
-    /// The first channel protocol that a WebSocket client offers and that is served: of a version, or the plain one,
-    /// whose name is "" and which those mean that offer nothing.
+    /// Returns the first channel protocol that a WebSocket client offers, of at least `version`. The unversioned
+    /// protocol, named "", is always accepted, and applies if the client offers none.
     static func channels(_ offered: [String], since version: Int = 1) -> (name: String, ChannelProtocol)? {
         for name in offered.isEmpty ? [""] : offered {
             guard let channels = ChannelProtocol(name: name) else { continue }

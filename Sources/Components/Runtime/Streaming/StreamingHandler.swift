@@ -3,7 +3,7 @@ internal import Streams
 internal import Transport
 internal import Wire
 
-/// Agrees with a client on a protocol and carries what its ticket is for.
+/// Negotiates a streaming protocol with a client, and serves the request that its ticket authorizes.
 struct StreamingHandler: HTTPHandler {
     let engine: RuntimeEngine
     let tickets: StreamTickets

@@ -4,6 +4,6 @@ internal import Transport
 protocol WebSocketSession: Sendable {
     /// The subprotocol's name, as the handshake answers it.
     var subprotocol: String { get }
-    /// Speaks it to the end and closes the connection.
+    /// Runs the session to its end and closes the connection.
     func run(_ socket: WebSocketConnection) async
 }

@@ -7,7 +7,7 @@ struct AffinityTerm: Hashable, Sendable {
     enum Kind: Hashable, Sendable {
         case affinity
         case antiAffinity
-        /// The weight is negative for anti-affinity.
+        /// A preferred term with its weight, which is negative for anti-affinity.
         case preferred(weight: Int)
     }
 

@@ -1,16 +1,16 @@
-/// The things that are derived from nodes and pods so that decisions need not look at all of them.
+/// Data derived from nodes and pods, so that scheduling decisions need not scan all of them.
 ///
-/// Memos and counts are made when first asked for. All are dropped when a node comes, goes, or changes its labels or
-/// taints, which is rare beside the coming and going of pods.
+/// Memos and counts are computed on first use. All are dropped when a node is added or removed, or changes its labels
+/// or taints, which is rare compared with pod changes.
 struct ClusterIndex {
-    /// The number of memos, and of counts, from which on they are dropped before the next decision.
+    /// The number of memos, or of counts, at which they are dropped before the next decision.
     private static let entriesMax = 512
 
     /// The labels of namespaces.
     private(set) var namespaces: [String: [String: String]] = [:]
     /// The affinity terms of all pods that are on a node or nominated to one.
     private(set) var terms = Multiset<AffinityTerm>()
-    /// By namespace.
+    /// The pod groups, by namespace and traits.
     private var groups: [String: [PodTraits: PodGroup]] = [:]
     private var memos: [NodeMemo.Question: NodeMemo] = [:]
     private var domains: [String: TopologyDomains] = [:]
@@ -18,7 +18,7 @@ struct ClusterIndex {
 
     // MARK: Groups
 
-    /// The group of a pod, which has one more member from now on.
+    /// Adds a member to the group of pods with these traits, and returns the group.
     mutating func join(_ traits: PodTraits) -> PodGroup {
         let group = self.groups[traits.namespace]?[traits] ?? self.makeGroup(traits)
         group.members += 1

@@ -2,7 +2,7 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Wire
 
-/// The nodes with their pods, kept up to date by what the informers tell and by what was decided and is on its way.
+/// The nodes with their pods, kept up to date from the informers and from decisions that are not yet written.
 final class ClusterState {
     /// An image that nodes have pulled.
     struct Image {
@@ -17,11 +17,11 @@ final class ClusterState {
         var isAssumed = false
     }
 
-    /// By slot, with those that only pods name, and unused ones.
+    /// The nodes by slot, including unused slots and nodes that are known only from their pods.
     private(set) var nodes: [NodeState] = []
-    /// By slot.
+    /// The nodes' resources, by slot.
     private(set) var resources: [NodeResources] = []
-    /// By each of their names.
+    /// The images on the nodes, by each of their names.
     private(set) var images: [String: Image] = [:]
     /// The claims that pods on nodes mount.
     private(set) var claims = Multiset<ObjectKey>()
@@ -43,7 +43,7 @@ final class ClusterState {
 
     // MARK: Nodes
 
-    /// The nodes that exist, their zones taking turns: any stretch of it is a fair sample.
+    /// The existing nodes, interleaved by zone, so that any run of them is a fair sample.
     var order: [NodeSlot] {
         if let knownOrder { return knownOrder }
         let zones = Dictionary(grouping: self.nodes.filter { $0.node != nil }) {
@@ -137,9 +137,9 @@ final class ClusterState {
 
     // MARK: Pods
 
-    /// A pod has, or is about to have, a node.
+    /// Records that a pod is bound to a node, or is assumed on it.
     func place(_ pod: ScheduledPod, on name: String, isAssumed: Bool) {
-        // Before its former self leaves, so that their group is not made anew.
+        // The pod joins before its old version leaves, so that their group is not recreated.
         let resident = Resident(pod: pod, group: self.index.join(pod.traits))
         self.removePod(pod.key)
         let node = self.state(of: name)
@@ -148,7 +148,7 @@ final class ClusterState {
         self.register(resident, on: node, times: 1)
     }
 
-    /// A pod uses nothing any more.
+    /// Removes a pod and frees its resources.
     /// - Returns: the pod as it was on its node or nominated to one; nil if it was neither.
     @discardableResult
     func removePod(_ key: ObjectKey) -> ScheduledPod? {
@@ -166,7 +166,8 @@ final class ClusterState {
         self.count(resident, on: node, times: times)
     }
 
-    /// Lets filters see a pod on a node, or with -1 not see one that is there. Whoever asks "what if" takes it back.
+    /// Adds a pod to what filters see on a node, or removes it with -1. A caller that only simulates must undo the
+    /// change.
     func count(_ resident: Resident, on node: NodeState, times: Int) {
         let pod = resident.pod
         self.resources[node.slot].requested.add(pod.demand.requests.standard, times: Int64(times))
@@ -188,7 +189,7 @@ final class ClusterState {
 
     var hasNominations: Bool { !self.nominations.isEmpty }
 
-    /// Room is being made for a pod on a node, or, if that is empty, on none any more.
+    /// Nominates a pod to a node; an empty name clears the nomination.
     func nominate(_ pod: ScheduledPod, to name: String) {
         self.withdrawNomination(of: pod.key)
         guard !name.isEmpty, self.placements[pod.key] == nil else { return }
@@ -203,7 +204,7 @@ final class ClusterState {
     /// The node on which room is being made for a pod.
     func nomination(of key: ObjectKey) -> String? { self.nominations[key]?.node.name }
 
-    /// Pods that wait for room on a node, which a more important one now takes.
+    /// Returns the pods nominated to a node that have a lower priority than this pod.
     func outdone(by pod: ScheduledPod, on name: String) -> [CoreV1.Pod] {
         let others = self.node(name)?.nominated.map(\.pod) ?? []
         return others.filter { $0.priority < pod.priority }.sorted { $0.key < $1.key }.map(\.pod)

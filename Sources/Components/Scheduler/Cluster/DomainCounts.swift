@@ -4,9 +4,9 @@ internal import Wire
 /// The pods that have the same traits.
 final class PodGroup {
     let traits: PodTraits
-    /// The pods that are on a node or nominated to one.
+    /// The number of the group's pods that are on a node or nominated to one.
     var members = 0
-    /// The nodes of those that are on one.
+    /// The nodes that the group's pods are on.
     var nodes = Multiset<NodeSlot>()
     /// The counts that its pods are part of.
     var counts: [DomainCounts] = []
@@ -14,7 +14,7 @@ final class PodGroup {
     init(_ traits: PodTraits) { self.traits = traits }
 }
 
-/// The topology domains of a node label: nodes with the same value are in the same.
+/// The topology domains of a node label: nodes with the same value are in the same domain.
 struct TopologyDomains {
     /// The domain of each node, or -1 without the label.
     private(set) var ofNode: [Int32] = []
@@ -37,7 +37,7 @@ struct TopologyDomains {
 final class DomainCounts {
     /// The pods that are counted.
     enum Query: Hashable {
-        /// Those of a spread constraint, which leaves out terminating pods.
+        /// The pods that a spread constraint selects, which excludes terminating ones.
         case selected(LabelSelector, namespace: String)
         case matchingAll([AffinityTerm])
         case carrying(AffinityTerm)
@@ -86,7 +86,7 @@ final class DomainCounts {
     let query: Query
     /// The number of domains that have a node in the scope.
     let domainsInScope: Int
-    /// The least count among those.
+    /// The smallest count among the domains in scope.
     private(set) var minimum = 0
     private(set) var total = 0
     private let domains: [Int32]
@@ -113,7 +113,7 @@ final class DomainCounts {
 
     /// Counts more matching pods on a node, or fewer.
     func add(_ change: Int, on node: NodeSlot) {
-        // Slots that came later are those of nodes which do not exist.
+        // Slots that were added later belong to nodes that do not exist.
         guard node < self.isInScope.count, self.isInScope[node] else { return }
         let domain = Int(self.domains[node])
         let old = Int(self.counts[domain])

@@ -40,7 +40,7 @@ final class NodeMemo {
         self.withAnswers { answers in nodes.keep { self.answer(of: $0, in: &answers) != 0 } }
     }
 
-    /// One access to the property for a whole pass: each is checked for exclusivity at run time.
+    /// Accesses the property once for a whole pass, because each access is checked for exclusivity at run time.
     private func withAnswers<Result>(_ body: (inout [Int32]) -> Result) -> Result { body(&self.answers) }
 
     @inline(__always) private func answer(of node: NodeSlot, in answers: inout [Int32]) -> Int {
@@ -72,7 +72,7 @@ struct NodeSelection: Hashable {
         return affinity.nodeSelectorTerms.contains { NodeTerm($0).isMet(byNode: node.name, labels: node.labels) }
     }
 
-    /// The only nodes that can match if every term names some, as those of a DaemonSet's pods do.
+    /// The only nodes that can match, if every term lists node names, as for DaemonSet pods; otherwise nil.
     var nodeNames: Set<String>? {
         guard let terms = self.affinity?.nodeSelectorTerms, !terms.isEmpty else { return nil }
         var names: Set<String> = []

@@ -2,7 +2,7 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Wire
 
-/// A node's place in the arrays of `ClusterState`, which it keeps as long as it or a pod on it is there.
+/// A node's index in the arrays of `ClusterState`, which stays the same as long as the node or a pod on it exists.
 typealias NodeSlot = Int
 
 /// The numbers of a node that every decision reads.
@@ -16,7 +16,7 @@ struct NodeResources {
 final class NodeState {
     let name: String
     let slot: NodeSlot
-    /// Nil while only pods are known that name the node.
+    /// The Node object; nil while the node is known only from pods that name it.
     private(set) var node: CoreV1.Node?
     private(set) var labels: [String: String] = [:]
     private(set) var taints: [CoreV1.Taint] = []
@@ -45,7 +45,7 @@ final class NodeState {
         return before != (node == nil, self.labels, self.taints, self.isUnschedulable)
     }
 
-    /// Counts what a pod takes beside `NodeResources`: once more, or with -1 once less.
+    /// Counts a pod's extended resources, host ports, disks and PVCs on the node; a `times` of -1 removes them.
     func count(_ pod: ScheduledPod, times: Int) {
         for (name, amount) in pod.demand.requests.extended {
             let sum = (self.extendedRequested[name] ?? 0) &+ amount &* Int64(times)
@@ -71,7 +71,7 @@ struct Multiset<Element: Hashable> {
 
     func contains(_ element: Element) -> Bool { self.counts[element] != nil }
 
-    /// Takes the element out if `times` is negative.
+    /// Adds an element `times` times, or removes it if `times` is negative.
     mutating func add(_ element: Element, times: Int) {
         let count = (self.counts[element] ?? 0) + times
         precondition(count >= 0, "\(element) is taken out \(-count) times more often than it was added")

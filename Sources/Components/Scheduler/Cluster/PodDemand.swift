@@ -9,7 +9,7 @@ struct PodDemand: Hashable, Sendable {
         var `protocol`: String
         var port: Int32
 
-        /// Both cannot be on one node.
+        /// True if the two ports cannot be used on the same node.
         func conflicts(with other: HostPort) -> Bool {
             guard self.port == other.port, self.protocol == other.protocol else { return false }
             return self.address == other.address || self.isAny || other.isAny
@@ -33,7 +33,7 @@ struct PodDemand: Hashable, Sendable {
     private static let assumedMemoryBytes: Int64 = 200 * 1024 * 1024
 
     let requests: ResourceAmounts
-    /// The requests as they count when nodes are compared.
+    /// The requests as they count in scoring.
     let scoredRequests: StandardAmounts
     let hostPorts: [HostPort]
     let disks: [Disk]

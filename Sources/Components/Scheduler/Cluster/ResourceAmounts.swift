@@ -61,7 +61,7 @@ struct ResourceAmounts: Hashable, Sendable {
         left.combined(with: right) { min($0 + $1, Self.amountMax) }
     }
 
-    /// The greater of both, of each resource.
+    /// Returns the maximum of the two amounts for each resource.
     func atLeast(_ other: ResourceAmounts) -> ResourceAmounts { self.combined(with: other, by: max) }
 
     private func combined(with other: ResourceAmounts, by operation: (Int64, Int64) -> Int64) -> ResourceAmounts {

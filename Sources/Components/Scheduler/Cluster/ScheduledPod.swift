@@ -3,7 +3,7 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Wire
 
-/// The part of a pod that other pods' affinities and spread constraints look at. Replicas have the same.
+/// The part of a pod that other pods' affinities and spread constraints look at. Replicas share the same traits.
 struct PodTraits: Hashable, Sendable {
     let namespace: String
     let labels: [String: String]
@@ -24,7 +24,7 @@ final class ScheduledPod: Sendable {
     let key: ObjectKey
     let uid: String
     let priority: Int32
-    /// For a pod that has not started, later than all others.
+    /// The pod's start time; for a pod that has not started, a time later than all others.
     let startTime: Instant
     let traits: PodTraits
     let demand: PodDemand

@@ -10,7 +10,7 @@ package struct SchedulerSettings: Sendable {
     package private(set) var electsLeader = true
     /// The name of the Lease for leader election.
     private(set) var leaseName = "kube-scheduler"
-    /// By `schedulerName`.
+    /// The profiles, by `schedulerName`.
     private(set) var profiles = [SchedulingProfile.defaultName: SchedulingProfile()]
     private(set) var extenders: [ExtenderSettings] = []
     /// The first and the longest back-off of a pod.

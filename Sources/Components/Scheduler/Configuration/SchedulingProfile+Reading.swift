@@ -3,7 +3,7 @@ internal import Wire
 
 extension SchedulingProfile {
     private typealias Fault = SchedulerSettingsError
-    /// Plugins with their weights; 0 for the plugin's own, or for none.
+    /// Plugins with their weights; 0 means the plugin's default weight, or that it has none.
     private typealias PluginList = [(plugin: SchedulerPlugin, weight: Int)]
 
     private static let extensionPoints = [
@@ -11,7 +11,7 @@ extension SchedulingProfile {
         "permit", "preBind", "bind", "postBind",
     ]
 
-    /// Takes over an element of `profiles`.
+    /// Reads an element of `profiles`.
     mutating func read(_ field: SettingsField) throws(SchedulerSettingsError) {
         try field.allow(["schedulerName", "percentageOfNodesToScore", "plugins", "pluginConfig"])
         self.percentageOfNodesToScore =
@@ -28,7 +28,8 @@ extension SchedulingProfile {
 
     // MARK: Plugins
 
-    /// A filter prepares itself, as does a score: `preFilter`, `preScore` and the like follow from these.
+    /// Reads `plugins`. Filters and scores prepare themselves, so `preFilter`, `preScore` and the like follow from
+    /// them.
     private mutating func readPlugins(_ field: SettingsField) throws(Fault) {
         try field.allow(Self.extensionPoints)
         let defaults = SchedulerPlugin.allCases.map { ($0, $0.score?.weight ?? 0) }
@@ -122,7 +123,7 @@ extension SchedulingProfile {
         }
     }
 
-    /// The broken line through the points, at each utilization.
+    /// Reads a `shape`, and returns the linearly interpolated score for each utilization from 0 to 100.
     private static func shape(_ field: SettingsField) throws(Fault) -> [Int] {
         var points: [(utilization: Int, score: Int)] = []
         for point in try field.elements() {

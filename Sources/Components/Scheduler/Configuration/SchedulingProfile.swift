@@ -16,7 +16,7 @@ struct SchedulingProfile: Sendable {
     var scores = SchedulerPlugin.allCases.compactMap { plugin in plugin.score.map { (plugin, $0.weight) } }
     var obeysGates = true
     var preempts = true
-    /// 0: by the size of the cluster.
+    /// The percentage of nodes to find feasible before scoring; 0 adapts it to the size of the cluster.
     var percentageOfNodesToScore = 0
 
     var addedAffinity: CoreV1.NodeAffinity?

@@ -4,14 +4,14 @@ internal import Wire
 
 /// The change that PreBind makes to a ResourceClaim: its allocation, if it has none, and the pod in `reservedFor`.
 struct ClaimReservation: Sendable {
-    /// A change of the claim that has made the decision void.
+    /// The error when the claim has changed so that the decision no longer holds.
     struct Outdated: Error, CustomStringConvertible {
         var description: String
     }
 
     private static let attemptsMax = 10
 
-    /// As it was when the pod's node was chosen.
+    /// The claim as it was when the pod's node was chosen.
     let claim: ResourceV1beta1.ResourceClaim
     let allocation: ResourceV1beta1.AllocationResult
 
@@ -19,8 +19,8 @@ struct ClaimReservation: Sendable {
     /// True if the allocation is yet to be written.
     var isNew: Bool { self.claim.status.allocation == nil }
 
-    /// Writes it, over later versions of the claim too: all pods that share a claim write to it.
-    /// - Returns: the claim as the server has it then.
+    /// Writes the reservation, also onto newer versions of the claim, because all pods that share a claim write to it.
+    /// - Returns: the claim as the server has stored it.
     func write(for pod: CoreV1.Pod, with client: KubernetesClient) async throws -> ResourceV1beta1.ResourceClaim {
         var claim = self.claim
         for _ in 1..<Self.attemptsMax {

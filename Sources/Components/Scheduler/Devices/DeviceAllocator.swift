@@ -10,7 +10,7 @@ struct DeviceAllocator {
     private struct Selector {
         var expression: String
         var program: DeviceSelectorProgram
-        /// Its place, for messages.
+        /// The request's location, for messages.
         var origin: String
     }
 
@@ -19,7 +19,7 @@ struct DeviceAllocator {
         var spec: ResourceV1beta1.DeviceRequest
         var deviceClass: ResourceV1beta1.DeviceClassSpec
         var selectors: [Selector]
-        /// Places in `attributes`.
+        /// The request's constraints, as indices into `attributes`.
         var constraints: [Int]
     }
 
@@ -28,7 +28,7 @@ struct DeviceAllocator {
     /// The `matchAttribute` of each constraint of each claim.
     private var attributes: [String] = []
 
-    /// - Throws: the reason why no node can do.
+    /// - Throws: the reason why no node is feasible.
     init(_ claims: [ResourceV1beta1.ResourceClaim], classes: [String: ResourceV1beta1.DeviceClassSpec])
         throws(Rejection)
     {
@@ -77,10 +77,10 @@ struct DeviceAllocator {
         return compiled
     }
 
-    /// One allocation for each claim, in their order.
+    /// Returns one allocation for each claim, in their order.
     /// - Parameters:
     ///   - allocated: the devices that other claims hold.
-    ///   - steps: the number of devices that the search may try; is counted down.
+    ///   - steps: the number of devices that the search may still try, which it decrements.
     func allocate(
         from pools: [DeviceInventory.Pool],
         besides allocated: Multiset<DeviceInventory.DeviceID>,
@@ -90,7 +90,7 @@ struct DeviceAllocator {
         var totals = [Int](repeating: 0, count: self.claims.count)
         for request in self.requests {
             let fitting = try self.devices(for: request, in: pools)
-            // A request for all devices is not met by none.
+            // A request for all devices needs at least one.
             let count = request.spec.allocationMode == "All" ? max(1, fitting.count) : Int(clamping: request.spec.count)
             totals[request.claim] += min(max(0, count), Int(Int32.max))
             guard totals[request.claim] <= ResourceClaims.devicesMax else {

@@ -20,7 +20,7 @@ struct DeviceInventory {
         var name: String
     }
 
-    /// A published device, which remembers what selectors have said of it.
+    /// A published device, which caches the results of selectors.
     final class Device {
         private static let verdictsMax = 32
 
@@ -74,7 +74,7 @@ struct DeviceInventory {
     }
 
     private var slices: [PoolID: [String: Slice]] = [:]
-    /// The pools of slices by the slices' names, by their nodes; under "" those of network-attached devices.
+    /// The pool of each slice, by node name and then slice name. Network-attached devices are under the node name "".
     private var poolsOfNodes: [String: [String: PoolID]] = [:]
 
     mutating func replace(_ old: ResourceV1beta1.ResourceSlice?, by new: ResourceV1beta1.ResourceSlice?) {

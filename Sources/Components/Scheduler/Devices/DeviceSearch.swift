@@ -9,7 +9,7 @@ struct DeviceSearch {
     struct Demand {
         var count: Int
         var candidates: [Device]
-        /// Places in `attributes`.
+        /// The request's constraints, as indices into `attributes`.
         var constraints: [Int]
     }
 
@@ -24,8 +24,8 @@ struct DeviceSearch {
     /// For each constraint the value of its first device.
     private var values: [ResourceV1beta1.DeviceAttribute?]
 
-    /// The devices of each demand.
-    /// - Parameter steps: the number of devices that may be tried; is counted down.
+    /// Returns the devices chosen for each demand.
+    /// - Parameter steps: the number of devices that may still be tried, which the search decrements.
     static func solve(_ demands: [Demand], attributes: [String], steps: inout Int) throws(Rejection) -> [[Device]] {
         let impossible = Rejection("cannot allocate all claims", isFinal: true)
         let total = demands.reduce(0) { $0 + $1.count }
@@ -49,7 +49,7 @@ struct DeviceSearch {
         throw Rejection("cannot allocate all claims: gave up after too many combinations of devices", isFinal: true)
     }
 
-    /// Chooses the next device, among the candidates from `start` on: their order within a request is no matter.
+    /// Chooses the next device. Earlier candidates are skipped, because the order within a request does not matter.
     private mutating func extend(demand start: Int, from first: Int) -> Bool {
         guard let place = (start..<self.demands.count).first(where: { self.chosen[$0].count < self.demands[$0].count })
         else { return true }

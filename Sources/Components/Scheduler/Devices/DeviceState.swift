@@ -16,7 +16,7 @@ struct DeviceState {
     /// The reservations of assumed pods, until their writing begins.
     private var waiting: [ObjectKey: [ClaimReservation]] = [:]
 
-    /// A claim as a watch or the answer to a write has it; of two versions the later one stays.
+    /// Records a claim from a watch or from the response to a write, keeping the newer of two versions.
     /// - Returns: true if devices have become free.
     @discardableResult
     mutating func set(_ claim: ResourceV1beta1.ResourceClaim?, _ key: ObjectKey) -> Bool {

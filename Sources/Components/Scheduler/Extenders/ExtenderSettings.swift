@@ -12,14 +12,14 @@ struct ExtenderSettings: Sendable {
     let url: HTTPURL
     let tls: TLSClientConfiguration?
     let timeout: Duration
-    /// The last parts of the paths to call; empty for what the extender does not do.
+    /// The URL path suffixes to call; empty for a call that the extender does not support.
     let filterVerb, prioritizeVerb, preemptVerb, bindVerb: String
     let weight: Int
     /// True if it is sent the names of nodes and the UIDs of victims in place of the objects.
     let isNodeCacheCapable: Bool
     /// True if scheduling goes on without it when it fails.
     let isIgnorable: Bool
-    /// It is asked about pods that use one of these; about all if there are none.
+    /// The resources that the extender manages. It is called for pods that use one, or for all pods if this is empty.
     private var managedResources: Set<String> = []
     /// The managed resources that NodeResourcesFit leaves to it.
     private(set) var ignoredResources: [String] = []
@@ -84,7 +84,7 @@ struct ExtenderSettings: Sendable {
                 do { text = try readFile(path) } catch { throw file.invalid("\(error)") }
             }
             guard let text, PEMBlock.all(in: text).isEmpty else { return text }
-            // Without its value, which may be a key.
+            // The error omits the value, which may be a private key.
             throw SchedulerSettingsError(description: "\((data.value == nil ? file : data).path): holds no PEM block")
         }
         let authorities = try pem("ca")

@@ -12,11 +12,11 @@ struct ExtenderVerdict: Sendable {
     /// The names of the nodes that all extenders have let pass.
     var feasible: [String]
     var rejections: [String: Rejection] = [:]
-    /// Weighted, and on the scale of the plugins' scores.
+    /// The nodes' scores, weighted and on the scale of the plugins' scores.
     var scores: [String: Int] = [:]
 }
 
-/// An extender's failure, or its own word about an error.
+/// A failed call to an extender, or an error that it reported.
 struct ExtenderError: Error, CustomStringConvertible {
     static let malformed = ExtenderError(description: "the extender's answer does not have the shape of its type")
 
@@ -35,7 +35,7 @@ struct Extenders: Sendable {
         self.all.indices.filter { !self.all[$0][keyPath: verb].isEmpty && self.all[$0].isInterested(in: pod) }
     }
 
-    /// Lets each filter what the one before has left, and then all prioritize.
+    /// Runs the extenders' filters in sequence, and then has all of them prioritize the remaining nodes.
     func judge(_ nodes: [CoreV1.Node], for pod: ScheduledPod) async throws(ExtenderError) -> ExtenderVerdict {
         var (nodes, verdict) = (nodes, ExtenderVerdict(feasible: []))
         for number in self.interested(in: pod, with: \.filterVerb) where !nodes.isEmpty {
@@ -47,7 +47,7 @@ struct Extenders: Sendable {
         }
         verdict.feasible = nodes.map(\.metadata.name)
         for number in self.interested(in: pod, with: \.prioritizeVerb) where nodes.count > 1 {
-            // Without its priorities the others decide.
+            // If an extender fails to prioritize, the other scores decide.
             let extender = self.all[number]
             let answer = try? await self.call(number, extender.prioritizeVerb, extender.arguments(pod, nodes))
             var scores: [String: Int] = [:]
@@ -98,7 +98,7 @@ struct Extenders: Sendable {
         return vetted
     }
 
-    /// An extender can spare victims, but not name others.
+    /// Has the extenders review the preemption candidates. An extender can spare victims, but not add any.
     private func vet(_ all: [PreemptionCandidate], for pod: ScheduledPod) async throws(ExtenderError)
         -> [PreemptionCandidate]
     {
@@ -134,7 +134,7 @@ struct Extenders: Sendable {
 }
 
 extension Extenders {
-    /// An answer may hold all the nodes that were sent.
+    /// The maximum size of a response, which may hold all the nodes that were sent.
     private static let answerBytesMax = 64 << 20
 
     /// Runs `body` with extenders that are called over HTTP.
@@ -189,7 +189,7 @@ extension Extenders {
 }
 
 extension ExtenderSettings {
-    /// ExtenderArgs.
+    /// Returns the `ExtenderArgs` of a filter or prioritize call.
     fileprivate func arguments(_ pod: ScheduledPod, _ nodes: [CoreV1.Node]) -> JSONValue {
         let json = pod.pod.underlying.jsonValue
         guard self.isNodeCacheCapable else {
@@ -199,7 +199,7 @@ extension ExtenderSettings {
         return ["Pod": json, "Nodes": nil, "NodeNames": .array(nodes.map { .string($0.metadata.name) })]
     }
 
-    /// ExtenderPreemptionArgs.
+    /// Returns the `ExtenderPreemptionArgs` of a preempt call.
     fileprivate func arguments(_ pod: ScheduledPod, _ candidates: [PreemptionCandidate]) -> JSONValue {
         let byNode = candidates.map { candidate -> (String, JSONValue) in
             let pods = candidate.victims.map { victim -> JSONValue in
@@ -215,7 +215,7 @@ extension ExtenderSettings {
 }
 
 extension JSONValue {
-    /// A field that is not null, in any case, as Go's decoder finds it.
+    /// Returns a non-null field, matching its name case-insensitively as Go's decoder does.
     fileprivate subscript(folded name: String) -> JSONValue? {
         self.object?.members.last { $0.key.lowercased() == name && $0.value != .null }?.value
     }

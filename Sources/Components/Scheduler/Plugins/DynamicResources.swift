@@ -4,7 +4,7 @@ internal import Wire
 
 /// DynamicResources: rules out nodes that do not reach a pod's allocated claims, or lack devices for others.
 final class DynamicResourcesFilter: Filter {
-    /// The search's steps on one node, and the fewer that are left to each once a cycle has spent `cycleSteps`.
+    /// The limit of search steps per node, and the lower limit once a cycle has spent `cycleSteps`.
     private static let nodeSteps = (most: 50_000, least: 1000)
     private static let cycleSteps = 200_000
 
@@ -13,9 +13,9 @@ final class DynamicResourcesFilter: Filter {
     private let unallocated: [ResourceV1beta1.ResourceClaim]
     private let allocator: DeviceAllocator
     private var stepsLeft = DynamicResourcesFilter.cycleSteps
-    /// Pods make no difference to these, so that they hold for preemption too.
+    /// The allocation results by node. They do not depend on pods, so they also hold for preemption.
     private var results: [NodeSlot: Result<[ResourceV1beta1.AllocationResult], Rejection>] = [:]
-    /// Places in `allocated` of the claims that have ruled out a node.
+    /// The claims that have ruled out a node, as indices into `allocated`.
     private var unavailable: Set<Int> = []
 
     init?(_ input: PluginInput) throws(Rejection) {
@@ -96,7 +96,7 @@ final class DynamicResourcesFilter: Filter {
         guard let filter = try? Self(input), let allocations = try? filter.allocate(on: node) else {
             preconditionFailure("\(input.pod.key) must fit \(node.name), which was chosen for it")
         }
-        // A claim that has the pod already is written all the same: the version in sight may be an old one.
+        // A claim that already lists the pod is written anyway, because the cached version may be stale.
         return zip(filter.unallocated, allocations).map(ClaimReservation.init)
             + filter.allocated.compactMap { claim in
                 claim.status.allocation.map { ClaimReservation(claim: claim, allocation: $0) }

@@ -1,10 +1,10 @@
-/// InterPodAffinity: rules out nodes that are too far from pods which the pod needs near, or too near to pods that it
-/// or they want far.
+/// InterPodAffinity: rules out nodes that violate the pod's required affinity or anti-affinity, or the anti-affinity of
+/// existing pods.
 struct PodAffinityFilter: Filter {
     /// For each affinity term, the pods that match all of them.
     private let wanted: [DomainCounts]
     private let unwanted: [DomainCounts]
-    /// The pods whose anti-affinity is about this one.
+    /// The counts of the pods whose anti-affinity matches this pod.
     private let objecting: [DomainCounts]
     private let isSelfMatching: Bool
 
@@ -18,7 +18,7 @@ struct PodAffinityFilter: Filter {
         if self.wanted.isEmpty, self.unwanted.isEmpty, self.objecting.isEmpty { return nil }
     }
 
-    /// The first of a group that wants to be together finds nobody yet.
+    /// The number of matching pods required; 0 for the first pod of a group with affinity to itself.
     private var neighborsMin: Int { self.isSelfMatching && self.wanted.allSatisfy { $0.total == 0 } ? 0 : 1 }
 
     func removeInfeasible(from nodes: inout [NodeSlot]) {
@@ -38,7 +38,7 @@ struct PodAffinityFilter: Filter {
     }
 }
 
-/// InterPodAffinity: prefers nodes near pods that the pod likes or that like it, and far from the opposite.
+/// InterPodAffinity: scores nodes by the affinity and anti-affinity preferences of the pod and of existing pods.
 enum PodAffinityScore: Score {
     static func scores(of nodes: [NodeSlot], _ input: PluginInput) -> [Int]? {
         let (pod, cluster) = (input.pod.traits, input.cluster)

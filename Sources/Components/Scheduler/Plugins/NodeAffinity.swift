@@ -1,7 +1,7 @@
 internal import KubernetesAPI
 internal import Wire
 
-/// NodeAffinity: rules out nodes that the pod's selector or required affinity, or the profile's, does not find.
+/// NodeAffinity: rules out nodes that the pod's selector or required affinity, or the profile's, does not match.
 struct NodeAffinityFilter: Filter {
     /// The only nodes that need a look, if the pod names them.
     let nodeNames: Set<String>?
@@ -30,7 +30,7 @@ struct NodeAffinityFilter: Filter {
     }
 }
 
-/// NodeAffinity: prefers nodes that more of the pod's and the profile's preferences find.
+/// NodeAffinity: prefers nodes that match more of the pod's and the profile's preferred terms.
 enum NodeAffinityScore: Score {
     static func scores(of nodes: [NodeSlot], _ input: PluginInput) -> [Int]? {
         let preferred = [input.profile.addedAffinity, input.pod.pod.spec.affinity?.nodeAffinity]

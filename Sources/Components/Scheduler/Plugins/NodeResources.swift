@@ -1,6 +1,6 @@
 /// NodeResourcesFit: rules out nodes without room for the pod's requests.
 struct ResourceFitFilter: Filter {
-    /// The reasons for each set of lacking resources, as bits: a full cluster gives them thousands of times for a pod.
+    /// The reasons for each bit set of lacking resources, precomputed because a full cluster needs thousands per pod.
     private static let reasons = (0..<16).map { lacking in
         ["Too many pods", "Insufficient cpu", "Insufficient memory", "Insufficient ephemeral-storage"]
             .enumerated().filter { lacking & (1 << $0.offset) != 0 }.map(\.element)
@@ -76,7 +76,7 @@ enum ResourceFitScore: Score {
     }
 }
 
-/// NodeResourcesBalancedAllocation: prefers nodes whose resources would be used alike.
+/// NodeResourcesBalancedAllocation: prefers nodes whose resources would be used evenly.
 enum BalancedAllocationScore: Score {
     static func scores(of nodes: [NodeSlot], _ input: PluginInput) -> [Int]? {
         // Welford's running variance, which is exactly 0 for equal fractions.

@@ -39,7 +39,7 @@ private struct SpreadConstraint {
         }
     }
 
-    /// The most pods that a domain may have for this one to go there.
+    /// The maximum number of matching pods that a domain may have for this pod to be placed there.
     var countMax: Int {
         // With fewer domains than wanted, the missing ones count as empty.
         let least = self.counts.domainsInScope < self.minDomains ? 0 : self.counts.minimum
@@ -58,7 +58,7 @@ extension CoreV1.TopologySpreadConstraint {
     }
 }
 
-/// PodTopologySpread: rules out nodes on which the pod would be spread too unevenly with its like.
+/// PodTopologySpread: rules out nodes on which the pod would violate the `maxSkew` of a required constraint.
 struct TopologySpreadFilter: Filter {
     private let constraints: [SpreadConstraint]
 
@@ -82,10 +82,10 @@ struct TopologySpreadFilter: Filter {
     }
 }
 
-/// PodTopologySpread: prefers nodes whose domains have fewer pods of the kind.
+/// PodTopologySpread: prefers nodes whose domains have fewer matching pods.
 enum TopologySpreadScore: Score {
     static func scores(of nodes: [NodeSlot], _ input: PluginInput) -> [Int]? {
-        // The system's defaults name zones, and yet spread over the hosts of a cluster without any.
+        // The system's default constraints name zones, but must still spread over hosts in a cluster without zones.
         let needsAllKeys = !input.profile.hasSystemSpread || !input.pod.pod.spec.topologySpreadConstraints.isEmpty
         let constraints = SpreadConstraint.all(input, required: false, needsAllKeys: needsAllKeys)
         guard !constraints.isEmpty else { return nil }
@@ -118,7 +118,7 @@ enum TopologySpreadScore: Score {
 }
 
 extension DomainCounts.Snapshot {
-    /// The number of domains that nodes are in; those without the label are one more.
+    /// Returns the number of domains that the nodes are in; nodes without the label count as one more.
     fileprivate func domainCount(of nodes: [NodeSlot]) -> Int {
         var isSeen = [Bool](repeating: false, count: self.counts.count + 1)
         for node in nodes { isSeen[Int(self.domains[node]) + 1] = true }

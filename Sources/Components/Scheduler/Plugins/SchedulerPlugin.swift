@@ -68,11 +68,11 @@ struct PluginInput {
 /// The PreFilter and Filter extension points. A filter reads the cluster as it is at each call, so that it also
 /// answers for a cluster with a few pods fewer or more (`ClusterState.count`).
 protocol Filter {
-    /// Prepares for a pod; nil when it has nothing to say about it.
-    /// - Throws: the reason why no node can do.
+    /// Prepares the filter for a pod; returns nil if it does not apply to the pod.
+    /// - Throws: the reason why no node is feasible.
     init?(_ input: PluginInput) throws(Rejection)
 
-    /// Filters work on many nodes at a time, which makes a node cost nanoseconds.
+    /// Removes the infeasible nodes. Filters work on many nodes at a time, so that each costs only nanoseconds.
     func removeInfeasible(from nodes: inout [NodeSlot])
 
     /// The reason why it removed a node.
@@ -81,24 +81,24 @@ protocol Filter {
 
 /// The PreScore, Score and NormalizeScore extension points.
 protocol Score {
-    /// A score from 0 to 100 of each node, in their order; nil when all are the same to it.
+    /// Returns a score from 0 to 100 for each node, in their order; nil if the plugin scores all nodes the same.
     static func scores(of nodes: [NodeSlot], _ input: PluginInput) -> [Int]?
 }
 
 extension Score {
-    /// Raw numbers on the scale from 0 to 100, the greatest at its end; nil where all are 0.
+    /// Scales raw scores so that the greatest is 100; returns nil if all are 0.
     static func normalized(_ raw: [Int]) -> [Int]? {
         guard let greatest = raw.max(), greatest > 0 else { return nil }
         return raw.map { Self.percent(Double($0), of: Double(greatest)) }
     }
 
-    /// The quotient of integer division, without its cost and without overflow.
+    /// Returns the truncated percentage, without the cost or overflow of integer arithmetic.
     @inline(__always) static func percent(_ part: Double, of whole: Double) -> Int { Int(part * 100 / whole) }
 }
 
 /// The reason why a filter rejected a node.
 struct Rejection: Error, Hashable, Sendable {
-    /// In Kubernetes' words.
+    /// The reasons, in Kubernetes' wording.
     var reasons: [String]
     /// True if preemption cannot help (UnschedulableAndUnresolvable).
     var isFinal: Bool

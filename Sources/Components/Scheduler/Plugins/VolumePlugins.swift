@@ -109,7 +109,7 @@ struct VolumeBindingFilter: Filter {
 
 /// VolumeZone: rules out nodes outside of the zones and regions that the labels of the pod's volumes name.
 struct VolumeZoneFilter: Filter {
-    /// Each label with its successor, by which a node may say the same.
+    /// Maps each label to its successor, which a node may have instead.
     private static let labels = [
         "topology.kubernetes.io/zone": "topology.kubernetes.io/zone",
         "topology.kubernetes.io/region": "topology.kubernetes.io/region",

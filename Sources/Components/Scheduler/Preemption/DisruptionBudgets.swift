@@ -8,7 +8,7 @@ struct DisruptionBudgets: Sendable {
         var namespace: String
         var selector: LabelSelector
         var allowed: Int32
-        /// Pods whose end has been counted already.
+        /// The pods whose disruption has been counted already.
         var disrupted: Set<String>
     }
 
@@ -16,7 +16,7 @@ struct DisruptionBudgets: Sendable {
 
     init(_ budgets: some Sequence<PolicyV1.PodDisruptionBudget>) {
         self.budgets = budgets.compactMap { budget in
-            // One without a selector, or with an empty one, is about no pod.
+            // A budget without a selector, or with an empty one, matches no pod.
             guard let selector = try? LabelSelector(budget.spec.selector), !selector.requirements.isEmpty else {
                 return nil
             }
@@ -29,7 +29,7 @@ struct DisruptionBudgets: Sendable {
         }
     }
 
-    /// Those of the pods whose end breaks a budget when all end in this order.
+    /// Returns the pods whose eviction violates a budget if all are evicted in this order.
     func violated(by pods: [ScheduledPod]) -> Set<ObjectKey> {
         var budgets = self.budgets
         var violating: Set<ObjectKey> = []

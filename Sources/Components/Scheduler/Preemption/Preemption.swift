@@ -2,13 +2,13 @@ internal import Core
 internal import KubernetesAPI
 internal import Wire
 
-/// DefaultPreemption: looks for less important pods whose end makes room for one that found none.
+/// DefaultPreemption: looks for lower-priority pods whose eviction makes room for an unschedulable pod.
 struct Preemption {
     /// The result of a preemption attempt.
     enum Outcome: Sendable {
-        /// Never empty.
+        /// The nodes on which preemption would make room; never empty.
         case candidates([PreemptionCandidate])
-        /// `keepsNomination`: the pod may still count on the node where room is being made for it.
+        /// Preemption is not possible. With `keepsNomination`, the pod stays nominated to its node.
         case refused(reason: String, keepsNomination: Bool)
     }
 
@@ -18,11 +18,11 @@ struct Preemption {
     private var pod: ScheduledPod { self.cycle.input.pod }
     private var cluster: ClusterState { self.cycle.input.cluster }
 
-    /// - Parameter cycle: one in which no node has passed.
+    /// - Parameter cycle: a scheduling cycle that found no feasible node.
     init(_ cycle: SchedulingCycle) { self.cycle = cycle }
 
     /// - Parameters:
-    ///   - nodes: those that might do with fewer pods.
+    ///   - nodes: the nodes that might be feasible with fewer pods.
     ///   - random: chooses the nodes to look at first.
     func run(on nodes: [NodeState], random: inout SeededGenerator) -> Outcome {
         if let reason = self.ineligibility(among: nodes) { return .refused(reason: reason, keepsNomination: true) }
@@ -71,8 +71,7 @@ struct Preemption {
         return candidates
     }
 
-    /// The pods that have to go from a node: as few as possible of those that are less important, and rather those that
-    /// no budget keeps.
+    /// Selects the victims on a node: as few lower-priority pods as possible, preferring those that no budget protects.
     private func candidate(_ node: NodeState, budgets: DisruptionBudgets) throws(Rejection) -> PreemptionCandidate {
         let priority = self.pod.priority
         let lesser = node.residents.filter { $0.pod.priority < priority }.sorted {
@@ -98,7 +97,7 @@ struct Preemption {
         )
     }
 
-    /// Puts a pod back if the node does with it.
+    /// Puts a potential victim back if the node stays feasible with it; returns true if so.
     private func reprieve(_ other: Resident, on node: NodeState) -> Bool {
         self.cluster.count(other, on: node, times: 1)
         var nodes = [node.slot]

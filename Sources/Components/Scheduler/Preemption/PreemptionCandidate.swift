@@ -4,20 +4,20 @@ internal import KubernetesAPI
 /// A node on which a pod finds room once others have gone.
 struct PreemptionCandidate: Sendable {
     var node: String
-    /// Those that have to go, the most important first; never empty.
+    /// The pods to evict, the most important first; never empty.
     var victims: [ScheduledPod]
     /// The number of victims whose eviction violates a PodDisruptionBudget.
     var violations: Int
 
-    /// The best of several does the least harm: it breaks the fewest budgets, then ends no pod as important as others
-    /// do, then the least importance in all, then the fewest pods, and then those that have run the shortest.
+    /// Returns the least harmful candidate: by fewest budget violations, then lowest highest victim priority, then
+    /// lowest sum of priorities, then fewest victims, and then the victims that have run for the shortest time.
     static func best(of candidates: [PreemptionCandidate]) -> PreemptionCandidate? {
         candidates.map { (candidate: $0, harm: $0.harm) }.min { $0.harm < $1.harm }?.candidate
     }
 
     private var harm: (Int, Int32, Int64, Int, Int64) {
         let highest = self.victims.map(\.priority).max() ?? .min
-        // No priority is below 0 here, so that more pods never do less harm.
+        // Priorities are shifted to be non-negative, so that more victims never count as less harm.
         let sum = self.victims.reduce(0) { $0 + Int64($1.priority) - Int64(Int32.min) }
         let started = self.victims.filter { $0.priority == highest }.map(\.startTime).min()
         // The complement reverses the order as a negation would, and has a value for the earliest time, too.
@@ -26,7 +26,7 @@ struct PreemptionCandidate: Sendable {
 }
 
 extension ScheduledPod {
-    /// Comes first where some pods can stay: the greater priority, then the longer run.
+    /// True if this pod is spared before the other: it has the higher priority, or else has run longer.
     func isMoreImportant(than other: ScheduledPod) -> Bool {
         (-Int64(self.priority), self.startTime, self.key) < (-Int64(other.priority), other.startTime, other.key)
     }

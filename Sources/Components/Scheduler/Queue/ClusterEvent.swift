@@ -4,7 +4,7 @@ internal import Wire
 
 /// A change of the cluster that may make unschedulable pods schedulable, with its queueing hints (KEP-4247).
 enum ClusterEvent {
-    /// A node is new, or has other labels, taints or resources.
+    /// A node was added, or its labels, taints or resources have changed.
     case node(NodeState)
     /// A topology domain, a namespace's labels or a workload's selector may be gone or new.
     case topology
@@ -42,7 +42,7 @@ enum ClusterEvent {
         case (.podGone(let other), .podTopologySpread), (.podPlaced(let other), .podTopologySpread):
             let constraints = pod.pod.spec.topologySpreadConstraints
             guard other.key.namespace == pod.key.namespace else { return false }
-            // Without any of its own, it is the profile's that rejected it.
+            // If the pod has no constraints of its own, the profile's default constraints rejected it.
             return constraints.isEmpty
                 || constraints.contains { $0.selector(forLabels: pod.traits.labels).matches(other.traits.labels) }
         case (.podPlaced(let other), .interPodAffinity):

@@ -21,7 +21,8 @@ struct SchedulingQueue {
     private enum Place {
         case active, backoff
         case unschedulable(plugins: Set<SchedulerPlugin>)
-        /// Being decided about, or being bound. `events` is the count of those at its start; nil if it has changed.
+        /// The pod is being scheduled or bound. `events` is the event count at the start; nil if the pod has changed
+        /// since.
         case inFlight(events: Int?)
     }
 
@@ -31,7 +32,7 @@ struct SchedulingQueue {
         var attempts = 0
         /// The time of its arrival, or of its last failed attempt.
         var added: Instant
-        /// The number of its ticket in a heap; others of its key are void.
+        /// The number of the entry's current ticket in a heap; other tickets for its key are stale.
         var ticket = 0
     }
 
@@ -56,20 +57,20 @@ struct SchedulingQueue {
     private var ticketCount = 0
     private var eventCount = 0
 
-    /// - Parameter backoff: the first and the longest.
+    /// - Parameter backoff: the initial and the maximum back-off.
     init(backoff: ClosedRange<Duration> = SchedulerSettings().backoff) { self.backoff = backoff }
 
     /// The pod of a key that waits here.
     func pod(_ key: ObjectKey) -> ScheduledPod? { self.entries[key]?.pod }
 
-    /// A pod without a node is new, or has changed; other changes of its status give it no new chance.
+    /// Adds or updates an unscheduled pod. Most status changes do not trigger a new attempt.
     mutating func set(_ pod: ScheduledPod, now: Instant) {
         guard var entry = self.entries[pod.key], entry.pod.uid == pod.uid else {
             self.remove(pod.key)
             return self.move(Entry(pod: pod, added: now), to: .active)
         }
         let (old, new) = (entry.pod.pod, pod.pod)
-        // Whoever lost the node where room was being made for it looks for another.
+        // A pod that has lost its nominated node must look for another.
         let isOutdone = !old.status.nominatedNodeName.isEmpty && new.status.nominatedNodeName.isEmpty
         let hasChanged =
             old.spec != new.spec || entry.pod.traits.labels != pod.traits.labels || isOutdone
@@ -80,7 +81,7 @@ struct SchedulingQueue {
         if hasChanged, case .unschedulable = entry.place { self.move(entry, to: .backoff) }
     }
 
-    /// A pod has a node, or is gone.
+    /// Removes a pod that was bound or deleted.
     mutating func remove(_ key: ObjectKey) {
         if let entry = self.entries.removeValue(forKey: key) { self.leavePlace(entry) }
     }
@@ -102,22 +103,22 @@ struct SchedulingQueue {
         return self.timed.min.map { .wait(until: $0.time) } ?? .idle
     }
 
-    /// The pod in flight found no node.
-    /// - Parameter plugins: those that ruled nodes out; none if any event may help.
+    /// Records that the pod in flight is unschedulable.
+    /// - Parameter plugins: the plugins that rejected nodes; empty if any event may help.
     mutating func unschedulable(_ key: ObjectKey, plugins: Set<SchedulerPlugin>, now: Instant) {
         guard var entry = self.entries[key], case .inFlight(let events) = entry.place else { return }
         entry.added = now
         self.move(entry, to: events == self.eventCount ? .unschedulable(plugins: plugins) : .backoff)
     }
 
-    /// The pod in flight could not be bound.
+    /// Records that the pod in flight could not be bound.
     mutating func failed(_ key: ObjectKey, now: Instant) {
         guard var entry = self.entries[key] else { return }
         entry.added = now
         self.move(entry, to: .backoff)
     }
 
-    /// Something happened that may help pods that found no node.
+    /// Requeues the unschedulable pods that an event may help.
     mutating func wake(_ event: ClusterEvent, namespaces: [String: [String: String]] = [:]) {
         self.eventCount += 1
         var woken: [Entry] = []

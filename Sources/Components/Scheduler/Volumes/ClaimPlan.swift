@@ -2,7 +2,7 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Wire
 
-/// The way in which a waiting claim gets its volume on the pod's node: VolumeBinding's Reserve and PreBind.
+/// The plan by which a waiting PVC gets its volume on the pod's node: VolumeBinding's Reserve and PreBind.
 struct ClaimPlan: Sendable {
     /// An update that makes the volume controller or a provisioner act.
     enum Write: Sendable {

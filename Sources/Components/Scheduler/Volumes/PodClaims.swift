@@ -2,11 +2,11 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Wire
 
-/// A pod's claims: the volumes of those that are bound, and the ways to one for those that wait for its node.
+/// A pod's PVCs: the volumes of the bound ones, and the candidates for those that wait for the pod's node.
 struct PodClaims {
     /// The volumes of the bound claims; nil for one that does not exist.
     private(set) var bound: [CoreV1.PersistentVolume?] = []
-    /// The smallest first, so that none takes a volume which only a larger one could use.
+    /// The waiting PVCs, smallest first, so that none takes a volume that a larger one needs.
     private(set) var waiting: [WaitingClaim] = []
 
     /// - Throws: the problem with a claim that rules out every node.
@@ -80,12 +80,13 @@ struct WaitingClaim {
     let selectedNode: String?
     /// The volumes that suffice, the smallest first.
     private let volumes: [CoreV1.PersistentVolume]
-    /// The places in `volumes` of those that need a label's value, by key and value: a node has few among thousands.
+    /// The indices into `volumes` of those that require a node label, by key and value. A node matches few among
+    /// thousands.
     private var byLabel: [String: [String: [Int]]] = [:]
     private var others: [Int] = []
     private let hasProvisioner: Bool
     private let allowedTopologies: [CoreV1.TopologySelectorTerm]
-    /// The parts of the cluster with room for it; nil if its driver does not tell.
+    /// The topologies with enough storage capacity for the PVC; nil if its driver does not report capacity.
     private var roomy: [LabelSelector]?
 
     init(_ claim: CoreV1.PersistentVolumeClaim, of storageClass: StorageV1.StorageClass, in state: VolumeState) {
@@ -113,7 +114,7 @@ struct WaitingClaim {
         }
     }
 
-    /// A volume that was set aside for the claim is the only one for it.
+    /// Returns the volumes that satisfy the PVC, smallest first. If one is reserved for it, only that one is returned.
     private static func sufficient(
         _ volumes: [CoreV1.PersistentVolume],
         for claim: CoreV1.PersistentVolumeClaim

@@ -8,7 +8,7 @@ struct PreBindings {
         let pod: ScheduledPod
         let node: String
         let plans: [ClaimPlan]
-        /// True if the pod has more claims, for which it is scheduled anew after these.
+        /// True if the pod has further PVCs, for which it is scheduled again after these.
         let isPartial: Bool
         let deadline: Instant
     }
@@ -45,7 +45,7 @@ struct PreBindings {
 
     subscript(pod: ObjectKey) -> Entry? { self.entries[pod] }
 
-    /// The one whose time runs out first.
+    /// The entry with the earliest deadline.
     var first: Entry? { self.deadlines.min.flatMap { self.entries[$0.pod] } }
 
     func waiting(for claims: Set<ObjectKey>) -> [Entry] {

@@ -19,20 +19,20 @@ struct VolumeState {
     var classes: [String: StorageV1.StorageClass] = [:]
     var drivers: [String: StorageV1.CSIDriver] = [:]
     var capacities: [ObjectKey: StorageV1.CSIStorageCapacity] = [:]
-    /// The most volumes of each driver, by node.
+    /// The volume limit of each driver, by node.
     private(set) var limits: [String: [String: Int32]] = [:]
     /// The volumes of VolumeAttachments, by node and by the attachment's name.
     private(set) var attachments: [String: [String: String]] = [:]
     /// The claims that have changed, or whose volumes have, since somebody last emptied this.
     var changedClaims: Set<ObjectKey> = []
 
-    /// A claim is there as it is now, or, nil, no more.
+    /// Sets a PVC, or removes it if `claim` is nil.
     mutating func set(_ claim: CoreV1.PersistentVolumeClaim?, _ key: ObjectKey) {
         self.claims[key] = claim
         self.changedClaims.insert(key)
     }
 
-    /// A volume is there as it is now, or, nil, no more.
+    /// Sets a PV, or removes it if `volume` is nil.
     mutating func set(_ volume: CoreV1.PersistentVolume?, named name: String) {
         let old = self.volumes[name]
         if let old { self.unbound[old.spec.storageClassName]?.remove(name) }
@@ -45,7 +45,7 @@ struct VolumeState {
         }
     }
 
-    /// Through `ClusterState.setVolumeLimits`, whose memos depend on it.
+    /// Sets a node's volume limits. Call it through `ClusterState.setVolumeLimits`, whose memos depend on them.
     mutating func set(_ node: StorageV1.CSINode?, named name: String) {
         let limits = (node?.spec.drivers ?? []).compactMap { driver in
             driver.allocatable?.count.map { (driver.name, $0) }
@@ -64,7 +64,7 @@ struct VolumeState {
         self.classes[claim.metadata.annotations[VolumeAnnotation.betaStorageClass] ?? claim.spec.storageClassName ?? ""]
     }
 
-    /// The volumes of a claim's class that are free, or set aside for somebody.
+    /// Returns the volumes of a PVC's class that are not bound, including reserved ones.
     func unboundVolumes(for claim: CoreV1.PersistentVolumeClaim) -> [CoreV1.PersistentVolume] {
         self.unbound[claim.spec.storageClassName ?? "", default: []].compactMap { self.volumes[$0] }
     }

@@ -16,8 +16,8 @@ extension GRPCClient {
         }
     }
 
-    /// Calls a method with one request and a stream of responses. The request is sent with the first read; letting go
-    /// of the reader cancels the call.
+    /// Calls a method with one request and a stream of responses. The request is sent with the first read; releasing
+    /// the reader cancels the call.
     package func serverStream<Request, Response>(
         _ method: RPCMethod<Request, Response>,
         _ request: Request,
@@ -27,7 +27,7 @@ extension GRPCClient {
         RPCReader(self.reader(method.path, request.protobuf(), timeout: timeout, metadata: metadata))
     }
 
-    /// Calls a method with a stream of requests. Letting go of writer and reader cancels the call.
+    /// Calls a method with a stream of requests. Releasing both the writer and the reader cancels the call.
     package func bidirectional<Request, Response>(
         _ method: RPCMethod<Request, Response>,
         timeout: Duration? = nil,

@@ -6,7 +6,7 @@ package final class GRPCClient: Sendable {
     private let http: HTTPClient
     private let messageBytesMax: Int
 
-    /// A client that accepts answers of at most `messageBytesMax` bytes a message.
+    /// Creates a client that accepts response messages of up to `messageBytesMax` bytes.
     package init(http: HTTPClient, messageBytesMax: Int = 64 * 1024 * 1024) {
         self.http = http
         self.messageBytesMax = messageBytesMax
@@ -33,7 +33,7 @@ package final class GRPCClient: Sendable {
         }
     }
 
-    /// Opens a call whose messages go both ways.
+    /// Opens a bidirectional streaming call.
     func open(_ path: String, timeout: Duration?, metadata: RPCMetadata) async throws -> (
         GRPCClientWriter, GRPCClientReader
     ) {
@@ -62,7 +62,7 @@ package final class GRPCClient: Sendable {
 }
 
 extension GRPCClient {
-    /// The messages of a request in flight.
+    /// The writer of a call's request messages.
     struct GRPCClientWriter: MessageSink {
         let body: HTTPRequestWriter
 

@@ -59,7 +59,7 @@ final class GRPCClientReader: MessageSource {
         }
     }
 
-    /// Throws unless the trailers say that all went well.
+    /// Throws unless the trailers carry the status OK.
     private static func check(_ trailers: HTTPHeaders) throws(GRPCStatus) {
         if let status = GRPCStatus(trailers: trailers) { throw status }
     }

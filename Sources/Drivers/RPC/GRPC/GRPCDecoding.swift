@@ -1,8 +1,8 @@
 package import Wire
 
-/// Reads what a call carries; what it throws is the call's status.
+/// Decodes the messages of a call. It throws the status with which the call must fail.
 package enum GRPCDecoding {
-    /// The request of a call that has one and is answered with one message.
+    /// Decodes the request of a unary call.
     package static func request<Request: TypedMessage>(_ bytes: [UInt8]) throws(GRPCStatus) -> Request {
         do {
             return try Request(protobuf: bytes)
@@ -11,7 +11,7 @@ package enum GRPCDecoding {
         }
     }
 
-    /// A message of a stream.
+    /// Decodes a message of a stream.
     package static func message<Message: TypedMessage>(_ bytes: [UInt8]) throws(GRPCStatus) -> Message {
         do {
             return try Message(protobuf: bytes)
@@ -21,14 +21,14 @@ package enum GRPCDecoding {
     }
 }
 
-// What a server says of bytes that are not the message they should be, in the words of gRPC's usual server.
+// The statuses for undecodable messages, worded as in the standard gRPC server.
 extension GRPCStatus {
-    /// For the request of a call that has one and is answered with one message.
+    /// The status for an undecodable request of a unary call.
     fileprivate init(undecodableRequest error: any Error) {
         self.init(.internal, "grpc: error unmarshalling request: \(Self.text(error))")
     }
 
-    /// For a message of a stream.
+    /// The status for an undecodable message of a stream.
     init(undecodableMessage error: any Error) {
         self.init(.internal, "grpc: failed to unmarshal the received message \(Self.text(error))")
     }

@@ -3,7 +3,7 @@ internal import NIOCore
 /// Cuts gRPC messages out of a byte stream: one byte of flags, four bytes of length, the message.
 struct GRPCDeframer {
     private static let prefixBytes = 5
-    /// From how many missing bytes on room is made for them at once.
+    /// If more bytes than this are missing from a message, the buffer reserves room for all of them at once.
     private static let growthBytes = 256 * 1024
     private let messageBytesMax: Int
     private var pending = ByteBuffer()
@@ -46,7 +46,7 @@ struct GRPCDeframer {
         return message
     }
 
-    /// The stream ended; throws if that was in the middle of a message.
+    /// Marks the end of the stream. Throws if it ended in the middle of a message.
     func finish() throws(GRPCStatus) {
         guard self.pending.readableBytes == 0 else { throw GRPCStatus(.internal, Self.cutOff) }
     }
@@ -56,7 +56,7 @@ struct GRPCDeframer {
     /// The status for a call that ends before its message.
     static let missing = GRPCStatus(.unknown, "EOF")
 
-    /// The message of a call that has one, from its whole body. What follows it is nobody's, as in the usual servers.
+    /// Returns the message in the complete body of a unary call. Later bytes are ignored, as in the standard servers.
     static func only(_ body: ByteBuffer, messageBytesMax: Int) throws(GRPCStatus) -> [UInt8] {
         var deframer = GRPCDeframer(messageBytesMax: messageBytesMax)
         deframer.append(body)
@@ -66,7 +66,7 @@ struct GRPCDeframer {
         return message
     }
 
-    /// A message with its prefix.
+    /// Returns a message with its length prefix.
     static func frame(_ message: [UInt8]) -> ByteBuffer {
         var buffer = ByteBufferAllocator().buffer(capacity: Self.prefixBytes + message.count)
         buffer.writeMultipleIntegers(UInt8(0), UInt32(truncatingIfNeeded: message.count))

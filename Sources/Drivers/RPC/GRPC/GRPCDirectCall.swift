@@ -1,7 +1,7 @@
 package import NIOCore
 internal import Transport
 
-/// A call with one request and one response that needs no task: it is finished once, from any thread.
+/// A unary call that is served without a task. It is finished exactly once, from any thread.
 package final class GRPCDirectCall: Sendable {
     private enum Destination {
         case response(HTTPServerRequest, HTTPDirectResponse, GRPCMethodCounts)
@@ -35,7 +35,7 @@ package final class GRPCDirectCall: Sendable {
         }
     }
 
-    /// Answers with a message that has its prefix before it already; see `GRPCFrame`.
+    /// Responds with a message that already has its length prefix; see `GRPCFrame`.
     package func finish(with message: ByteBuffer) {
         switch self.destination {
         case .waiter(_, let waiter): waiter.resume(returning: message)
@@ -46,7 +46,7 @@ package final class GRPCDirectCall: Sendable {
         }
     }
 
-    /// Answers with a message in pieces, the first of which begins with the prefix; suspends while the peer is behind.
+    /// Responds with a message in pieces. The first piece begins with the length prefix. Suspends on backpressure.
     package func finish(pieces next: () -> ByteBuffer?) async {
         switch self.destination {
         case .waiter(_, let waiter):
@@ -80,7 +80,7 @@ package final class GRPCDirectCall: Sendable {
         }
     }
 
-    /// Runs a handler of such calls for one that has a task.
+    /// Runs a direct handler for a call that is served in a task, and returns the framed response.
     static func answer(
         to message: [UInt8],
         of context: RPCContext,

@@ -1,18 +1,18 @@
 package import NIOCore
 
-/// A message on its way out, built behind the prefix that says how long it is.
+/// A builder for an outgoing message and its length prefix.
 package struct GRPCFrame {
     private static let prefixBytes = 5
     /// The prefix, and the message so far.
     package private(set) var buffer: ByteBuffer
 
-    /// An empty message with room for so many bytes.
+    /// Creates an empty message with room for `capacity` bytes.
     package init(capacity: Int) {
         self.buffer = ByteBufferAllocator().buffer(capacity: Self.prefixBytes + capacity)
         self.buffer.writeRepeatingByte(0, count: Self.prefixBytes)
     }
 
-    /// The beginning of a message of `messageBytes`, whose other bytes are sent behind it; with room for so many bytes.
+    /// Starts a message of `messageBytes` bytes, with room for `capacity` of them. The rest is sent separately.
     package init(capacity: Int, messageBytes: Int) {
         self.buffer = ByteBufferAllocator().buffer(capacity: Self.prefixBytes + capacity)
         self.buffer.writeMultipleIntegers(UInt8(0), UInt32(truncatingIfNeeded: messageBytes))
@@ -36,8 +36,7 @@ package struct GRPCFrame {
         }
     }
 
-    /// Prefix and message. The frame is empty after it: were it to keep the bytes, filling in the length would copy
-    /// them.
+    /// Returns the prefix and message and empties the frame, so that no second reference forces a copy of the bytes.
     package mutating func finish() -> ByteBuffer {
         let length = UInt32(truncatingIfNeeded: self.buffer.readableBytes - Self.prefixBytes)
         self.buffer.setInteger(length, at: self.buffer.readerIndex + 1)

@@ -11,7 +11,7 @@ final class GRPCLocalResponse: GRPCResponse {
         self.deliver = deliver
     }
 
-    /// The caller's time is the task's.
+    /// Always false: the deadline of an in-process call is that of the caller's task.
     var isExpired: Bool { false }
     var isOver: Bool { self.trailers.withLock { $0 != nil } }
 

@@ -29,8 +29,7 @@ final class GRPCMessageReader: MessageSource {
         }
     }
 
-    /// The message of a call that has one: the first, without waiting for the end of what the client sends. Throws if
-    /// there is none.
+    /// Returns the first message without waiting for the end of the client's stream. Throws if there is none.
     func only() async throws -> [UInt8] {
         guard let message = try await self.next() else { throw GRPCDeframer.missing }
         return message

@@ -25,14 +25,14 @@ package final class GRPCMethodCounts: Sendable {
         self.kind = kind
     }
 
-    /// Calls that began.
+    /// The number of calls started.
     package var started: UInt64 { self.startedCount.load(ordering: .relaxed) }
-    /// Messages of clients.
+    /// The number of messages received from clients.
     package var received: UInt64 { self.receivedCount.load(ordering: .relaxed) }
-    /// Messages to clients.
+    /// The number of messages sent to clients.
     package var sent: UInt64 { self.sentCount.load(ordering: .relaxed) }
 
-    /// Calls that ended with a code.
+    /// Returns the number of calls that ended with a code.
     package func handled(_ code: GRPCCode) -> UInt64 {
         code == .ok ? self.succeededCount.load(ordering: .relaxed) : self.failedCounts.withLock { $0[code] ?? 0 }
     }

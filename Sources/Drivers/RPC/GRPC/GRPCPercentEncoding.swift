@@ -17,7 +17,7 @@ enum GRPCPercentEncoding {
         return String(decoding: bytes, as: UTF8.self)
     }
 
-    /// The text; a `%` without two digits stays as it is, since a damaged message is better than none.
+    /// Decodes a text. A `%` without two hex digits is kept, since a damaged message is better than none.
     static func decode(_ text: String) -> String {
         guard text.utf8.contains(UInt8(ascii: "%")) else { return text }
         let source = Array(text.utf8)

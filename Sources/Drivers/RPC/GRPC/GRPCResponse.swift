@@ -8,7 +8,7 @@ protocol GRPCResponse: Sendable {
     /// True if nothing more can be sent.
     var isOver: Bool { get }
     func sendHead(status: Int, headers: HTTPHeaders) async throws
-    /// Sends a message with its prefix; suspends while the peer is behind.
+    /// Sends a message with its length prefix. Suspends on backpressure.
     func write(_ message: ByteBuffer) async throws
     /// Sends a message with its prefix if that needs no waiting; otherwise does nothing and returns false.
     func offer(_ message: ByteBuffer) -> Bool

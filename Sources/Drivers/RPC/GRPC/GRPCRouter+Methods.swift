@@ -34,7 +34,7 @@ extension GRPCRouter {
         }
     }
 
-    /// Serves a method whose messages go both ways; the responses end when the handler returns.
+    /// Serves a bidirectional streaming method. The response stream ends when the handler returns.
     package func registerBidirectional<Request, Response>(
         _ method: RPCMethod<Request, Response>,
         _ handler: @escaping @Sendable (RPCReader<Request>, RPCContext, RPCWriter<Response>) async throws -> Void
@@ -47,7 +47,7 @@ extension GRPCRouter {
 }
 
 extension GRPCRouter {
-    /// Serves a method whose messages go both ways, all of them encoded; for those of which there are many.
+    /// Serves a bidirectional streaming method with encoded messages, for high-volume streams.
     package func registerBidirectional(
         path: String,
         _ handler: @escaping @Sendable (RPCReader<[UInt8]>, RPCContext, RPCWriter<[UInt8]>) async throws -> Void
@@ -60,13 +60,13 @@ extension GRPCRouter {
 }
 
 extension GRPCServerCall {
-    /// The request of a call whose answer is a stream.
+    /// Reads the request of a server-streaming call.
     fileprivate func request<Request: TypedMessage>() async throws -> Request {
         try GRPCDecoding.message(try await self.reader.only())
     }
 
-    /// The encoded request of a call that has one. What is cut off has another code here than within a stream: gRPC's
-    /// usual server tells the two apart, and so do its clients.
+    /// Reads the encoded request of a unary call. A truncated message gets a different code than in a stream, because
+    /// the standard gRPC server and its clients distinguish the two.
     func unaryMessage() async throws -> [UInt8] {
         do {
             return try await self.reader.only()

@@ -18,8 +18,8 @@ package final class GRPCRouter: HTTPHandler {
     private let messageBytesMax: Int
     private let admit: @Sendable (RPCContext) async throws -> Void
 
-    /// A router without methods, which accepts requests of at most `messageBytesMax` bytes a message. A call for which
-    /// `admit` throws gets that status; calls of direct methods are not shown to it.
+    /// Creates a router without methods that accepts request messages of up to `messageBytesMax` bytes. If `admit`
+    /// throws, the call fails with that status. Direct calls bypass `admit`.
     package init(
         messageBytesMax: Int = 4 * 1024 * 1024,
         admit: @escaping @Sendable (RPCContext) async throws -> Void = { _ in }
@@ -40,9 +40,9 @@ package final class GRPCRouter: HTTPHandler {
         self.methods.withLock { $0.values.map(\.counts) }.sorted { $0.path < $1.path }
     }
 
-    /// Serves a method with one request and one response, both encoded, without a task for each call. `handler` runs on
-    /// the event loop of the connection: it must not wait for anything, but may keep the call and finish it later from
-    /// anywhere. What it throws is the call's status.
+    /// Serves a unary method with encoded messages, without a task per call. `handler` runs on the connection's event
+    /// loop: it must not block, but may keep the call and finish it later from any thread. An error that it throws
+    /// becomes the call's status.
     package func registerDirect(_ path: String, _ handler: @escaping DirectRoute) {
         self.add(path, kind: .unary) { call in
             let bytes = try await call.unaryMessage()
@@ -57,7 +57,7 @@ package final class GRPCRouter: HTTPHandler {
             Self.refusal(of: request) == nil
         else { return nil }
         let headers = request.head.headers
-        // Whatever is unusual about a call is for `handle` to say.
+        // Unusual calls are left to `handle`, which reports the error.
         if let timeout = headers.first("grpc-timeout"), GRPCTimeout.parse(timeout) == nil { return nil }
         if let encoding = headers.first("grpc-encoding"), encoding != "identity" { return nil }
         request.connection?.didAuthenticate()
@@ -100,7 +100,7 @@ package final class GRPCRouter: HTTPHandler {
         }
     }
 
-    /// The HTTP status for what is no gRPC call at all.
+    /// Returns the HTTP status for a request that is not a gRPC call; nil if it is one.
     private static func refusal(of request: HTTPServerRequest) -> Int? {
         guard request.head.headers.first("content-type")?.hasPrefix("application/grpc") == true else { return 415 }
         return request.head.method == "POST" ? nil : 405
@@ -166,8 +166,8 @@ package final class GRPCRouter: HTTPHandler {
         }
     }
 
-    /// Calls a method from within this process, with encoded messages both ways, for who serves it in another form.
-    /// `deliver` gets the answer's messages, in order. Throws `GRPCStatus` if the call does not end well.
+    /// Calls a method in-process with encoded messages, for code that serves it over another protocol. `deliver`
+    /// receives the response messages in order. Throws `GRPCStatus` if the call fails.
     package func call(
         _ context: RPCContext,
         _ requests: [[UInt8]],

@@ -25,7 +25,7 @@ final class GRPCServerCall: MessageSink {
         self.counts = counts
     }
 
-    /// Counts how the call ended; only the first word of it counts.
+    /// Counts the call's status code in the metrics. Only the first report counts.
     func didEnd(_ code: GRPCCode) {
         let isFirst = self.isCounted.withLock { isCounted in
             defer { isCounted = true }
@@ -40,25 +40,25 @@ final class GRPCServerCall: MessageSink {
         self.counts?.didSend()
     }
 
-    /// The first message goes the other way, which sends the head.
+    /// Sends a framed message without waiting. The first message must go through `send`, which sends the head.
     func offer(framed message: ByteBuffer) -> Bool {
         guard self.isStarted.withLock({ $0 }), self.response.offer(message) else { return false }
         self.counts?.didSend()
         return true
     }
 
-    /// A server's side ends with its handler and a status; see `finish(_:)`.
+    /// Does nothing: the server's side ends when its handler returns, with a status; see `finish(_:)`.
     func finish() async throws {}
 
-    /// The answer of a unary call: head, message and status in one step.
+    /// Sends the head, message and status of a unary response in one step.
     func finish(with message: [UInt8]) async throws {
         try await self.finish(withFramed: GRPCDeframer.frame(message))
     }
 
-    /// The same with the message's prefix before it.
+    /// Sends a unary response whose message already has its length prefix.
     ///
-    /// An answer that comes after the deadline is none, whatever the handler made of its cancellation: the client must
-    /// not see a success or its deadline by chance.
+    /// After the deadline it sends `deadlineExceeded` instead, even if the handler ignored its cancellation. Otherwise
+    /// chance would decide whether the client sees a success or its deadline.
     func finish(withFramed message: ByteBuffer) async throws {
         guard !self.response.isExpired else { return try await self.finish(.deadlineExceeded) }
         try await self.response.respond(
@@ -71,7 +71,7 @@ final class GRPCServerCall: MessageSink {
         self.didEnd(.ok)
     }
 
-    /// Sends the status, nil when all went well. Without a message before it, that is the whole response.
+    /// Sends the status; nil means OK. If no message was sent before, the status is the whole response.
     func finish(_ status: GRPCStatus?) async throws {
         let status = status == nil && self.response.isExpired ? .deadlineExceeded : status
         let trailers = Self.trailers(status, self.context.trailingMetadata)

@@ -7,7 +7,7 @@ package struct GRPCStatus: Error, Hashable, Sendable {
     package var code: GRPCCode
     /// The human-readable error message.
     package var message: String
-    /// A serialized `google.rpc.Status` with more, as in `grpc-status-details-bin`.
+    /// A serialized `google.rpc.Status` with error details, as in `grpc-status-details-bin`.
     package var details: [UInt8]?
     /// True if the server certainly did not process the call, so that a retry is safe.
     package var wasNotSent = false
@@ -19,12 +19,12 @@ package struct GRPCStatus: Error, Hashable, Sendable {
         self.details = details
     }
 
-    /// A server's word for a call whose time is up.
+    /// The status that a server sends when a call's deadline has passed.
     static let deadlineExceeded = GRPCStatus(.deadlineExceeded, "deadline exceeded")
 }
 
 extension GRPCStatus {
-    /// The status that a call's trailers tell; nil when they say that all went well.
+    /// Reads the status from a call's trailers. Returns nil for OK.
     init?(trailers: HTTPHeaders) {
         guard let text = trailers.first("grpc-status") else {
             self.init(.internal, "server ended the call without a status")
@@ -47,14 +47,14 @@ extension GRPCStatus: CustomStringConvertible {
     }
 }
 
-/// An error that knows the status it is to be sent as. Domains conform their error types at their boundary.
+/// An error that maps to a gRPC status. Each domain conforms its error types at its boundary.
 package protocol GRPCStatusConvertible: Error {
     /// The status a client receives.
     var grpcStatus: GRPCStatus { get }
 }
 
 extension GRPCStatus {
-    /// The status any error is sent or seen as.
+    /// Maps any error to a gRPC status.
     package init(mapping error: any Error) {
         switch error {
         case let status as GRPCStatus: self = status

@@ -8,7 +8,7 @@ extension RPCMetadata {
         "grpc-message", "grpc-status-details-bin", "grpc-message-type",
     ]
 
-    /// The application's share of received headers.
+    /// Takes the application's metadata from received headers, leaving out the reserved ones.
     init(received headers: HTTPHeaders) {
         var fields = HTTPHeaders()
         for (name, value) in headers where !Self.reserved.contains(name) {

@@ -17,7 +17,7 @@ final class TTRPCClientHandler: ChannelInboundHandler {
     }
 
     private var calls: [UInt32: Call] = [:]
-    /// Calls whose cancellation came before they did.
+    /// The calls that were cancelled before they reached `send`.
     private var cancelled: Set<UInt64> = []
     private var streamNext: UInt32 = 1
     private var context: ChannelHandlerContext?
@@ -64,7 +64,7 @@ final class TTRPCClientHandler: ChannelInboundHandler {
         context.writeAndFlush(self.wrapOutboundOut(frame), promise: nil)
     }
 
-    /// ttrpc cannot tell the server; its answer will find nobody.
+    /// Fails a call locally. ttrpc cannot tell the server, so its response is ignored.
     func cancel(_ id: UInt64) {
         if let streamID = self.calls.first(where: { $0.value.id == id })?.key {
             self.finish(streamID, .failure(CancellationError()))
@@ -73,7 +73,7 @@ final class TTRPCClientHandler: ChannelInboundHandler {
         }
     }
 
-    /// The call was never sent or is over: a cancellation that comes late is of no interest.
+    /// Discards a late cancellation of a call that was never sent or is over.
     func forget(_ id: UInt64) {
         self.cancelled.remove(id)
     }

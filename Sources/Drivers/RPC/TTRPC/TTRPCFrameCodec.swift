@@ -1,7 +1,7 @@
 internal import NIOCore
 internal import Wire
 
-/// Cuts ttrpc frames out of a byte stream and puts them in.
+/// Decodes ttrpc frames from a byte stream and encodes them into one.
 struct TTRPCFrameCodec: ByteToMessageDecoder, MessageToByteEncoder {
     /// A unit of decoded input.
     enum Inbound: Sendable {
@@ -47,7 +47,7 @@ struct TTRPCFrameCodec: ByteToMessageDecoder, MessageToByteEncoder {
         buffer: inout ByteBuffer,
         seenEOF: Bool
     ) throws -> DecodingState {
-        // A frame cut off by the end of the stream is nobody's any more.
+        // A frame that is truncated by the end of the stream is dropped.
         .needMoreData
     }
 

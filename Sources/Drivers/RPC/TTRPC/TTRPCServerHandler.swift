@@ -40,7 +40,7 @@ final class TTRPCServerHandler: ChannelInboundHandler {
         case .oversized(let header):
             self.refuse(header.streamID, code: .resourceExhausted, message: "request is too large", context: context)
         case .frame(let frame):
-            // Data of streams that were refused, and kinds from the future, are dropped.
+            // Data frames of refused streams and frames of unknown kinds are dropped.
             if frame.kind == .request { self.receive(frame, context) }
         }
     }

@@ -1,17 +1,17 @@
-/// A bbolt file, such as the database of an etcd, opened for reading. Nothing in it is believed without a check.
+/// A bbolt file, such as an etcd database, opened for reading. Its contents are checked before they are used.
 ///
-/// It is read page by page, on whatever thread asks; the list of free pages is not looked at.
+/// It is read page by page on the calling thread. The freelist is ignored.
 package final class BoltFile: Sendable {
     /// The file's path.
     package let path: String
-    /// The newest meta page that is whole.
+    /// The newest valid meta page.
     package let meta: BoltMeta
     private let file: any DiskFile
 
-    /// The largest page, with its overflow, that is read: far beyond the largest request of an etcd.
+    /// The maximum size of a page with its overflow. It is far larger than the largest etcd request.
     private static let pageBytesMax = 256 << 20
 
-    /// Opens the first `size` bytes of a file: what follows, such as a hash, is none of the format's business.
+    /// Opens the first `size` bytes of a file. Later bytes, such as a hash, are ignored.
     package init(_ file: any DiskFile, path: String, size: Int) throws(StorageError) {
         self.file = file
         self.path = path
@@ -28,8 +28,8 @@ package final class BoltFile: Sendable {
         self.meta = meta
     }
 
-    /// The newer of the two meta pages, of those that are whole. Where the second one is depends on the page size,
-    /// which the first one tells, unless it is damaged.
+    /// Returns the newest valid meta page. The second one's offset is the page size, which the first one gives; if the
+    /// first is damaged, every page size is tried.
     private static func findMeta(_ file: any DiskFile, size: Int) throws(StorageError) -> BoltMeta? {
         let first = try Self.readMeta(file, at: 0, size: size)
         let sizes = if let first { [first.pageSize] } else { BoltFormat.pageSizes }

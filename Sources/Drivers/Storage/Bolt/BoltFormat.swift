@@ -24,7 +24,7 @@ enum BoltFormat {
     /// The flag of a leaf element whose value is a bucket.
     static let bucketElement: UInt32 = 0x01
 
-    /// The page sizes that there are.
+    /// The supported page sizes.
     static let pageSizes = (10...16).map { 1 << $0 }
 
     /// FNV-1a of 64 bits, the checksum of a meta page.

@@ -1,4 +1,4 @@
-/// One of a bbolt file's two meta pages: where its newest state begins.
+/// One of a bbolt file's two meta pages, which point to its newest state.
 package struct BoltMeta: Hashable, Sendable {
     /// The page size in bytes.
     package var pageSize: Int
@@ -19,7 +19,7 @@ package struct BoltMeta: Hashable, Sendable {
         self.transaction = transaction
     }
 
-    /// Reads the meta page that begins with `page`; nil if it is none or damaged.
+    /// Parses a meta page. Returns nil if the bytes are not one or are damaged.
     init?(page: Span<UInt8>) {
         guard page.count >= BoltFormat.pageHeaderSize + BoltFormat.metaSize else { return nil }
         let bytes = page.extracting(BoltFormat.pageHeaderSize..<BoltFormat.pageHeaderSize + BoltFormat.metaSize)
@@ -34,7 +34,7 @@ package struct BoltMeta: Hashable, Sendable {
         guard BoltFormat.pageSizes.contains(self.pageSize) else { return nil }
     }
 
-    /// The page that holds it, which is that of its transaction.
+    /// Encodes the meta page. Its page number is the transaction ID modulo 2.
     func encodedPage() -> [UInt8] {
         var meta: [UInt8] = []
         meta.append(littleEndian: BoltFormat.magic)

@@ -10,7 +10,7 @@ final class BoltOutput {
     /// The page after the last one that is reserved.
     private(set) var nextPage: UInt64
 
-    /// Pages from number `first` on.
+    /// Creates an output that starts at page number `first`.
     init(_ file: any DiskFile, pageSize: Int, first: UInt64) {
         self.file = file
         self.pageSize = pageSize
@@ -18,7 +18,7 @@ final class BoltOutput {
         self.offset = Int(first) * pageSize
     }
 
-    /// Takes the pages that so many bytes need; they have to be written next.
+    /// Reserves enough pages for `bytes`. They must be written next.
     func reserve(bytes: Int) -> (page: UInt64, overflow: UInt32) {
         let count = max(1, (bytes + self.pageSize - 1) / self.pageSize)
         defer { self.nextPage += UInt64(count) }
@@ -33,7 +33,7 @@ final class BoltOutput {
         if self.buffer.count >= Self.bufferBytes { try self.flush() }
     }
 
-    /// Hands all that was written to the file.
+    /// Writes the buffered pages to the file.
     func flush() throws(StorageError) {
         try self.file.write(self.buffer, at: self.offset)
         self.offset += self.buffer.count

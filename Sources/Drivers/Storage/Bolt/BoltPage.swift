@@ -19,7 +19,7 @@ struct BoltPage {
     let bytes: [UInt8]
     private let file: String
 
-    /// Takes the bytes of a page apart. `number` is its own, or for an inline page that of the page around it.
+    /// Parses a page. For an inline page, `number` is that of the enclosing page.
     init(_ bytes: [UInt8], number: UInt64, file: String) throws(StorageError) {
         self.number = number
         self.bytes = bytes

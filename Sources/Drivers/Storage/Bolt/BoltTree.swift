@@ -1,7 +1,7 @@
-/// A tree of a bbolt file under construction, from the left to the right: keys come in ascending order.
+/// A builder for one tree of a bbolt file. Keys must be added in ascending order.
 ///
-/// What is held in memory is the leaf being filled and, for each level above, what fits on two pages. So much is held
-/// back there because a branch must never have a single child: bbolt could not balance it later.
+/// It keeps in memory the current leaf and up to two pages of children for each level above. That much is held back
+/// because a branch must never have a single child: bbolt could not rebalance it later.
 struct BoltTree {
     private struct Leaf {
         var flags: UInt32
@@ -25,7 +25,7 @@ struct BoltTree {
             self.bytes += Self.size(child)
         }
 
-        /// The next page's worth, of at least two, as long as two remain.
+        /// Removes and returns the children for the next page. It takes at least two and leaves at least two.
         mutating func takePage(of pageSize: Int) -> [Child] {
             var bytes = BoltFormat.pageHeaderSize
             let fitting = self.children.prefix { child in

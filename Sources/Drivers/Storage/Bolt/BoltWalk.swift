@@ -1,4 +1,4 @@
-/// One pass over the buckets of a bbolt file, in order. No page is passed twice, so damage can not lead it in circles.
+/// One ordered pass over the buckets of a bbolt file. No page is visited twice, so corruption cannot cause a loop.
 package final class BoltWalk {
     /// A bucket that the walk has come to. It can be visited once.
     package struct Bucket {
@@ -14,7 +14,7 @@ package final class BoltWalk {
     private static let depthMax = 24
 
     private let file: BoltFile
-    /// One bit a page.
+    /// A bitmap of the pages visited.
     private var reached: [UInt64]
 
     /// A pass over a file.
@@ -35,8 +35,8 @@ package final class BoltWalk {
         }
     }
 
-    /// Visits what a bucket holds in order of its keys. `bucketPage` is nil for a plain value; for a bucket within
-    /// this one it is the page to give to `bucket(_:page:)` together with the value.
+    /// Visits a bucket's entries in key order. `bucketPage` is nil for a plain value. For a nested bucket, pass it with
+    /// the value to `bucket(_:page:)`.
     package func visit(
         _ bucket: Bucket,
         _ body: (_ key: Span<UInt8>, _ value: Span<UInt8>, _ bucketPage: UInt64?) throws -> Void
@@ -78,7 +78,7 @@ package final class BoltWalk {
         guard page.kind == .branch else { return try self.visitLeaf(page, last: &last, body) }
         for index in 0..<page.count {
             let (key, child) = try page.child(index)
-            // All that stands below it is at or after its key, and what stood before it is not.
+            // All keys visited so far must sort before this child's key.
             if let last, !last.lexicographicallyPrecedes(page.bytes[key]) {
                 throw StorageError.damaged(self.file.path, page: number, "keys are out of order")
             }

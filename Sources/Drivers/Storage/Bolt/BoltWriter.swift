@@ -1,14 +1,14 @@
-/// Writes a bbolt file in one go: buckets in order of their names, in each its values in order of their keys.
+/// Writes a bbolt file in one pass. Buckets must be added in name order, and their values in key order.
 ///
-/// Its memory does not grow with the file. Until `finish` the file is not valid, for the meta pages come last.
+/// Its memory use does not grow with the file. The file is invalid until `finish` writes the meta pages.
 package final class BoltWriter {
     private static let pageSize = 4096
-    /// Any number will do: the other meta page is that of the transaction before.
+    /// The ID of the newest transaction. The value is arbitrary; the other meta page gets the preceding ID.
     private static let transaction: UInt64 = 2
 
     private let file: any DiskFile
     private let output: BoltOutput
-    /// The root bucket, and the names and trees of those begun within each other.
+    /// The stack of open buckets, starting with the root bucket.
     private var open: [(name: [UInt8], tree: BoltTree)] = [([], BoltTree())]
 
     /// A writer of an empty file.
@@ -17,7 +17,7 @@ package final class BoltWriter {
         self.output = BoltOutput(file, pageSize: Self.pageSize, first: 2)
     }
 
-    /// Begins a bucket within the one that is open. The outermost ones take no values beside them.
+    /// Begins a bucket inside the open one. The root can hold only buckets, not values.
     package func beginBucket(_ name: [UInt8]) {
         self.open.append((name, BoltTree()))
     }
@@ -60,7 +60,7 @@ package final class BoltWriter {
         return Int(meta.pageCount) * Self.pageSize
     }
 
-    /// Every page is in use: the list is empty.
+    /// Writes an empty freelist, since every page is in use, and returns its page number.
     private func writeFreelist() throws(StorageError) -> UInt64 {
         let (page, overflow) = self.output.reserve(bytes: BoltFormat.pageHeaderSize)
         var bytes: [UInt8] = []

@@ -1,8 +1,8 @@
 internal import Glibc
 
-/// Files that somebody else made.
+/// Read-only access to files that another program wrote.
 package enum ForeignFile {
-    /// Opens a file for reading; throws the system's own words when it can not be.
+    /// Opens a file for reading. A failure is thrown with the system's error text.
     package static func open(_ path: String) throws(StorageError) -> any DiskFile {
         let descriptor = Glibc.open(path, O_RDONLY | O_CLOEXEC)
         guard descriptor >= 0 else {

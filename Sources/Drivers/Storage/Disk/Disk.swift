@@ -1,6 +1,6 @@
-/// A directory of files, and all that the log asks of it, so that a simulated disk can take its place.
+/// A directory of files with the operations that the WAL needs, so that a simulated disk can replace it.
 ///
-/// Calls block: they are made on a thread of the store's own.
+/// Calls block, so the store makes them on its own thread.
 package protocol Disk: Sendable {
     /// The names of the files in it, sorted.
     func names() throws(StorageError) -> [String]
@@ -8,8 +8,8 @@ package protocol Disk: Sendable {
     func open(_ name: String) throws(StorageError) -> any DiskFile
     /// Removes a file.
     func remove(_ name: String) throws(StorageError)
-    /// Gives a file another name, in place of what had it.
+    /// Renames a file, replacing any file with the new name.
     func rename(_ name: String, to newName: String) throws(StorageError)
-    /// Makes what files there are, and their names, durable.
+    /// Makes the directory's entries durable.
     func sync() throws(StorageError)
 }

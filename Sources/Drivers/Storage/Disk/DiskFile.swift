@@ -8,6 +8,6 @@ package protocol DiskFile: AnyObject, Sendable {
     func write(_ bytes: [UInt8], at offset: Int) throws(StorageError)
     /// Makes the file at least this long, filled up with zeros, and reserves the space.
     func allocate(_ size: Int) throws(StorageError)
-    /// Makes what was written durable. After a failure nothing is known of what was written: stop using the file.
+    /// Makes the written data durable. After a failure its state is unknown, and the file must not be used again.
     func sync() throws(StorageError)
 }

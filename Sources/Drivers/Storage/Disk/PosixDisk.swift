@@ -2,11 +2,11 @@ internal import Glibc
 
 /// A directory of the real file system.
 package final class PosixDisk: Disk {
-    /// Its path.
+    /// The directory's path.
     package let path: String
     private let directory: Int32
 
-    /// Opens the directory; makes it and those above, for the owner only, if they are not there.
+    /// Opens the directory. It and any missing parents are created with mode 0700.
     package init(path: String) throws(StorageError) {
         self.path = path
         try Self.makeDirectory(path)

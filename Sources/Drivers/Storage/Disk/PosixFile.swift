@@ -54,7 +54,7 @@ final class PosixFile: DiskFile {
     }
 
     func allocate(_ size: Int) throws(StorageError) {
-        // Else it would take what is left from others for a moment, only to find that it is too little.
+        // Check the free space first: a failing fallocate would briefly take all of it from other writers.
         var system = statvfs()
         let missing = size - (try self.size())
         if fstatvfs(self.descriptor, &system) == 0, Int(system.f_bfree) * Int(system.f_frsize) < missing {
@@ -65,7 +65,7 @@ final class PosixFile: DiskFile {
     }
 
     func sync() throws(StorageError) {
-        // Whatever the reason: what was to be made durable may be lost, though the next sync succeeds.
+        // Any failure is an I/O error: the data may be lost even if the next sync succeeds.
         guard fdatasync(self.descriptor) == 0 else {
             throw StorageError(.inputOutput, "sync \(self.path)", errno: errno)
         }

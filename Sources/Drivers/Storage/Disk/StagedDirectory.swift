@@ -1,8 +1,8 @@
 internal import Glibc
 
-/// A directory that comes to be as a whole or not at all: it is filled under another name beside its own.
+/// A directory that is created atomically: it is filled under a temporary name and then renamed.
 ///
-/// What a crash leaves under the other name is cleared away by the next who stages the same directory.
+/// The leftovers of a crash are removed the next time that the same directory is staged.
 package final class StagedDirectory {
     /// The staging path to populate.
     package let path: String
@@ -38,7 +38,7 @@ package final class StagedDirectory {
         return count > 2
     }
 
-    /// Gives it its own name, durably. Nothing in it may be open for writing any more.
+    /// Durably renames the directory to its target. No file in it may still be open for writing.
     package func publish() throws(StorageError) {
         try self.lock.sync()
         guard rename(self.path, self.target) == 0 else {

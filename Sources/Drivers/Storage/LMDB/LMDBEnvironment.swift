@@ -6,7 +6,7 @@ internal import Glibc
 ///
 /// The file is not synced by commits: the log is ahead of it, and `StateFile` takes checkpoints.
 final class LMDBEnvironment: Sendable {
-    /// Options of a tree. The wrapped numbers are LMDB's.
+    /// The handle of a named B+tree (LMDB's `MDB_dbi`).
     struct Tree: Hashable, Sendable {
         let rawValue: UInt32
     }
@@ -50,7 +50,7 @@ final class LMDBEnvironment: Sendable {
         mdb_reader_check(created, &dead)
     }
 
-    /// Takes the room for LMDB's lock file, which is mapped: a full disk would end the process with a signal.
+    /// Preallocates LMDB's lock file. It is memory-mapped, so a full disk would kill the process with a signal.
     private static func reserveLockFile(_ path: String, _ readersMax: Int) throws(StorageError) {
         let lock = path + "-lock"
         let descriptor = Glibc.open(lock, O_RDWR | O_CREAT | O_CLOEXEC, 0o600)
@@ -64,12 +64,12 @@ final class LMDBEnvironment: Sendable {
         mdb_env_close(self.environment)
     }
 
-    /// Begins a view of what is committed by now.
+    /// Begins a read transaction on the latest committed state.
     func read() throws(StorageError) -> LMDBTransaction {
         LMDBTransaction(takingOwnershipOf: try self.begin(UInt32(MDB_RDONLY)), environment: self)
     }
 
-    /// Begins a change; blocks while another one is under way.
+    /// Begins a write transaction. Blocks while another one is open.
     func write() throws(StorageError) -> LMDBTransaction {
         LMDBTransaction(takingOwnershipOf: try self.begin(0), environment: self)
     }
@@ -79,7 +79,7 @@ final class LMDBEnvironment: Sendable {
         var transaction: OpaquePointer?
         let result = self.call { mdb_txn_begin(self.environment, nil, flags, &transaction) }
         guard let transaction, result == 0 else {
-            // One that began before a page was found missing would keep all others from writing.
+            // A transaction that began before a page read failed would block all other writers.
             if let transaction { mdb_txn_abort(transaction) }
             try Self.check(result, call: "begin transaction", path: self.path)
             throw StorageError(.inputOutput, "begin transaction \(self.path)")
@@ -90,7 +90,7 @@ final class LMDBEnvironment: Sendable {
     /// The number of failed page reads in the file.
     var faults: UInt32 { martlet_mapping_faults(self.mapping) }
 
-    /// Lets LMDB follow what pages say. Returns `MDB_CORRUPTED` if one of them can not be read, now or before.
+    /// Runs an LMDB call that reads mapped pages. Returns `MDB_CORRUPTED` if a page read fails, or failed earlier.
     func call(_ body: () -> Int32) -> Int32 {
         martlet_enter_mapping()
         let result = body()
@@ -162,12 +162,12 @@ final class LMDBEnvironment: Sendable {
 
     static func check(_ result: Int32, call: String, path: String) throws(StorageError) {
         guard result != 0 else { return }
-        // Positive numbers are the system's, with a text of its own.
+        // Positive results are errno values, whose text `StorageError` adds.
         let reason = result > 0 ? "" : ": \(String(cString: mdb_strerror(result)))"
         let errno = max(result, 0)
         switch result {
         case MDB_MAP_FULL, ENOSPC, EDQUOT: throw StorageError(.full, "\(call) \(path)\(reason)", errno: errno)
-        // LMDB's word for a write that was cut short, which is what a full disk does.
+        // LMDB reports a short write, which a full disk causes, as EIO.
         case EIO where Self.isFull(path):
             throw StorageError(.full, "\(call) \(path)", errno: ENOSPC)
         case MDB_CORRUPTED, MDB_PAGE_NOTFOUND, MDB_INVALID, MDB_VERSION_MISMATCH, MDB_PANIC:
@@ -176,8 +176,8 @@ final class LMDBEnvironment: Sendable {
         }
     }
 
-    /// With less room than this a write that was cut short met a full disk: others may have given some back since. One
-    /// that is broken as well is only written to once more.
+    /// Below this many free bytes, a short write is blamed on a full disk; other processes may have freed some space
+    /// since. If the disk is also broken, the mistake costs only one more write.
     private static let roomMin = 1 << 20
 
     private static func isFull(_ path: String) -> Bool {

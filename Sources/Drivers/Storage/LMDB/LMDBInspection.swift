@@ -1,9 +1,9 @@
 internal import Glibc
 
-/// Looks through the pages of an LMDB file before it is mapped.
+/// Validates the pages of an LMDB file before it is mapped.
 ///
-/// LMDB follows what a page says without asking whether it can be true, and a process that follows a damaged page is
-/// ended by a signal. Values are not read: those that matter have checksums of their own.
+/// LMDB trusts the contents of its pages, so a damaged page can kill the process with a signal. Values are not read:
+/// the important ones have their own checksums.
 ///
 ///     page  0        8     10      12      14      16
 ///           +--------+-----+-------+-------+-------+------------------+--------+
@@ -25,11 +25,11 @@ struct LMDBInspection {
     private let path: String
     private let meta: LMDBMeta
     private let fileSize: Int
-    /// The pages that something was found to be in, or that are free: none may be twice.
+    /// Marks the pages found so far, in use or free. No page may be found twice.
     private var seen: [Bool]
     private var freeCount = 0
 
-    /// Throws `.corrupt`, naming file and offset, unless every page leads where it can.
+    /// Validates a file. Throws `.corrupt`, naming file and offset, if any page is invalid.
     static func check(_ file: any DiskFile, path: String) throws(StorageError) {
         var inspection = try LMDBInspection(file, path: path)
         try inspection.run()
@@ -71,7 +71,7 @@ struct LMDBInspection {
         var leaves: UInt64 = 0
         var overflows: UInt64 = 0
         var entries: UInt64 = 0
-        /// The last key that was seen, and the one that says where the present page begins.
+        /// The last key seen. `start` is the lower bound of the current page's keys.
         var last: [UInt8]?
         var start: [UInt8] = []
         /// Trees whose roots are among the values.
@@ -86,7 +86,7 @@ struct LMDBInspection {
         }
     }
 
-    /// Walks through a tree; returns those that it names.
+    /// Validates a tree and returns the named trees that it lists.
     private mutating func inspect(_ tree: LMDBMeta.Tree, _ content: Content) throws(StorageError) -> [LMDBMeta.Tree] {
         var walk = Walk(content: content, depth: tree.depth)
         if !tree.isEmpty { try self.visit(tree.root, level: 1, &walk) }
@@ -123,7 +123,7 @@ struct LMDBInspection {
                 try self.take(node, index: index, of: page, number: number, walk: &walk)
                 continue
             }
-            // The first child has all that comes before the second one's key.
+            // The first child has no key of its own: it holds all keys before the second child's.
             if index > 0 {
                 guard walk.last.map({ walk.precedes($0, node.key) }) ?? true else {
                     throw self.damage(number, "the key of child \(index) is out of order")
@@ -139,10 +139,10 @@ struct LMDBInspection {
     private struct Node {
         let flags: UInt16
         let key: [UInt8]
-        /// In a leaf: the size of the value, and where it is in the page; of a large one, only the number of its page.
+        /// The size of a leaf's value. `value` is its range in the page, or that of the page number of a large value.
         let size: Int
         let value: Range<Int>
-        /// In a branch.
+        /// The child's page number, if the node is in a branch.
         let child: UInt64
 
         init?(_ page: [UInt8], at start: Int, isLeaf: Bool) {

@@ -1,6 +1,6 @@
-/// A meta page of an LMDB file: where everything is, as of one transaction. There are two, written in turns.
+/// A meta page of an LMDB file, with the tree roots as of one transaction. The file's two are written alternately.
 struct LMDBMeta {
-    /// The root of a B+tree, and what it has.
+    /// The root page and the statistics of a B+tree.
     struct Tree {
         static let size = 48
 
@@ -30,7 +30,7 @@ struct LMDBMeta {
     /// Kept with the file: MDB_INTEGERKEY of the free pages' tree, and MDB_NOSUBDIR.
     private static let flags: UInt16 = 0x4008
     private static let pageSizes = (9...16).map { 1 << $0 }
-    /// A file of more pages was not made here.
+    /// The maximum number of pages. Martlet never writes a larger file.
     private static let pagesMax: UInt64 = 1 << 28
 
     let pageSize: Int
@@ -45,7 +45,7 @@ struct LMDBMeta {
         return bytes.count == Self.size && bytes.span.littleEndian32(at: 16) == Self.magic
     }
 
-    /// The newer one of a file. Throws `.corrupt` unless both are whole, and of two transactions in a row.
+    /// Reads a file's newer meta page. Throws `.corrupt` unless both are valid and from consecutive transactions.
     init(newestOf file: any DiskFile, path: String, fileSize: Int) throws(StorageError) {
         let first = try LMDBMeta(file, at: 0, path)
         let second = try LMDBMeta(file, at: first.pageSize, path)

@@ -1,9 +1,9 @@
 internal import CLMDB
 
-/// A transaction of an `LMDBEnvironment`: a consistent view, which a writing one may change.
+/// A transaction of an `LMDBEnvironment`: a consistent view, which a write transaction may change.
 ///
-/// Used by one thread at a time; not `Sendable`. Bytes it shows are only valid within the closure that receives them.
-/// Ends with its last reference, dropping what was not committed.
+/// It is not `Sendable`; use it from one thread at a time. Bytes passed to a closure are valid only inside it.
+/// Releasing the last reference aborts the transaction and drops uncommitted changes.
 final class LMDBTransaction {
     typealias Tree = LMDBEnvironment.Tree
 
@@ -21,7 +21,7 @@ final class LMDBTransaction {
         if let transaction { mdb_txn_abort(transaction) }
     }
 
-    /// The number of the state it shows, or, of one that changes, of the state it leaves.
+    /// The transaction ID of the state that a reader sees, or that a writer will commit.
     var id: Int { self.transaction.map { Int(mdb_txn_id($0)) } ?? 0 }
 
     /// True if no page read has failed since the transaction began; otherwise bytes that it returned may be gone by
@@ -30,14 +30,14 @@ final class LMDBTransaction {
 
     /// Makes the changes visible to others.
     func commit() throws(StorageError) {
-        // What was made of pages that can not be read is not to be kept.
+        // Changes that may be based on unreadable pages must not be committed.
         try self.check(self.environment.call { 0 }, "commit")
         let open = self.transaction
         self.transaction = nil
         try self.check(self.environment.call { mdb_txn_commit(open) }, "commit")
     }
 
-    /// Shows the value stored under a key; returns nil if there is none.
+    /// Calls `body` with the value stored under a key. Returns `.absent` if there is none.
     func with<Result, Failure: Error>(
         _ key: [UInt8],
         in tree: Tree,
@@ -46,7 +46,7 @@ final class LMDBTransaction {
         try self.with(key.span.bytes, in: tree, body)
     }
 
-    /// The same for a key that needs no allocation.
+    /// Calls `body` with the value stored under a key that is given as a span, which needs no allocation.
     func with<Result, Failure: Error>(
         _ key: RawSpan,
         in tree: Tree,
@@ -64,7 +64,7 @@ final class LMDBTransaction {
         }
     }
 
-    /// Stores a value. `isLast`: the key is greater than all others, which is faster.
+    /// Stores a value. Pass `isLast` if the key is greater than all others, which makes the write faster.
     func put(_ key: [UInt8], _ value: [UInt8], in tree: Tree, isLast: Bool = false) throws(StorageError) {
         let flags = isLast ? UInt32(MDB_APPEND) : 0
         let result = self.call(key) { key in
@@ -73,8 +73,7 @@ final class LMDBTransaction {
         try self.check(result, "write")
     }
 
-    /// Stores a value of `count` bytes, which `fill` writes to where it stays, under a key that is greater than all
-    /// others.
+    /// Appends a value of `count` bytes, which `fill` writes in place. The key must be greater than all others.
     func append(
         _ key: [UInt8],
         count: Int,

@@ -17,7 +17,7 @@ package struct LogContents: Sendable {
     /// The index of the last entry.
     package var lastIndex: LogIndex { self.entries.last?.index ?? self.base.index }
 
-    /// Takes over a record that was written after what is here. Returns false if it does not follow.
+    /// Applies the next record of the log. Returns false if its entry would leave a gap.
     mutating func take(_ record: LogRecord) -> Bool {
         switch record {
         case .hardState(let state):
@@ -25,7 +25,7 @@ package struct LogContents: Sendable {
         case .entry(let entry):
             let offset = entry.index.distance(from: self.base.index) - 1
             if offset < 0 {
-                // It replaces the base itself: entries of an older leader that were released with their segment.
+                // The entry overwrites the base: an older leader's entries that were released with their segment.
                 self.base = (entry.index, entry.term)
                 self.entries = []
                 return true

@@ -39,7 +39,7 @@ enum LogFrame {
         return frame
     }
 
-    /// Makes a frame of room for a header and the payload behind it.
+    /// Turns a buffer that holds space for the header and then the payload into a frame.
     static func seal(_ frame: inout [UInt8], salt: UInt64, offset: Int) {
         let count = frame.count - Self.headerSize
         let length = UInt32(count)
@@ -93,7 +93,7 @@ enum LogFrame {
         Checksum.of(fields, after: Checksum.of(UInt64(offset), after: Checksum.of(salt)))
     }
 
-    /// Segments are made of zeros, so a sector of a frame that is all zeros was most likely never written.
+    /// True if a sector of the frame is all zeros. Segments are zero-filled, so it was most likely never written.
     private static func hasUnwrittenSector(_ frame: ArraySlice<UInt8>) -> Bool {
         var start = frame.startIndex
         while start < frame.endIndex {

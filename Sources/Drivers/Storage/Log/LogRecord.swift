@@ -9,7 +9,8 @@ enum LogRecord: Equatable {
     private static let entryTag: UInt8 = 1
     private static let hardStateTag: UInt8 = 2
 
-    /// Tag 1, then of an entry: term 8, index 8, kind 1, length 4, data; tag 2, then term 8, vote 8, commit 8.
+    /// Appends the encoding, with sizes in bytes. An entry is tag 1, term (8), index (8), kind (1), length (4) and
+    /// data. A hard state is tag 2, term (8), vote (8) and commit (8).
     func encode(into bytes: inout [UInt8]) {
         switch self {
         case .entry(let entry):

@@ -1,9 +1,9 @@
 internal import Raft
 
-/// Reads what a damaged log has behind an entry that is applied.
+/// Recovers the entries that follow the last applied entry from a damaged WAL.
 ///
-/// Damage before that entry does no harm and is passed over. Behind it the entries end at the first damage: what
-/// follows rests on what is missing.
+/// Damage before that entry is harmless and is skipped. After it, recovery stops at the first damage, because later
+/// entries depend on the missing ones.
 struct LogSalvage {
     private static let blockSize = 4096
 
@@ -28,7 +28,7 @@ struct LogSalvage {
         return salvage.contents
     }
 
-    /// A file's bytes; blocks that the disk does not give back read as zeros.
+    /// Reads a whole file. Unreadable blocks are returned as zeros.
     private static func bytes(of file: any DiskFile) throws(StorageError) -> [UInt8] {
         let size = try file.size()
         if let bytes = try? file.read(at: 0, count: size) { return bytes }
@@ -44,15 +44,15 @@ struct LogSalvage {
         guard case .frame(let payload, let start) = LogFrame.examine(bytes, at: 0, salt: 0),
             let header = SegmentHeader(Array(bytes[payload]))
         else {
-            // Without its salt nothing in it can be told from what a client stored.
+            // Without the segment's salt, its frames cannot be told from data that a client stored.
             self.hasGap = true
             return
         }
         let last = self.contents.entries.last.map { ($0.index, $0.term) } ?? self.contents.base
-        // Where index and term of an entry are the same, so is all before it.
+        // If two entries have the same index and term, all earlier entries match too.
         let follows = header.base == last
         if header.startsOver || (!follows && header.base.index < self.needed) {
-            // What was before it is void, or not needed.
+            // The earlier segments are void or not needed.
             self.begin(after: header.base, header.hardState)
         } else {
             self.hasGap = !follows
@@ -65,7 +65,7 @@ struct LogSalvage {
                 position = next
                 continue
             }
-            // Frames begin at multiples of 16, and none with that many zeros.
+            // Frames begin at multiples of 16, and never with a header of zeros.
             guard let written = Zeros.end(in: bytes.dropFirst(position + LogFrame.headerSize)),
                 let next = LogFrame.next(in: bytes, from: written / 16 * 16, salt: header.salt)
             else { return }

@@ -2,15 +2,15 @@ internal import Core
 internal import MVCC
 internal import Raft
 
-/// The payload of a segment's first frame: what the log is when the segment begins.
+/// The payload of a segment's first frame: the state of the log at the start of the segment.
 struct SegmentHeader: Equatable {
     static let magic: UInt64 = 0x4D61_7274_4C6F_6731
     static let restartMagic: UInt64 = 0x4D61_7274_4C6F_6732
     static let encodedSize = 64
 
-    /// The segment's place among the segments.
+    /// The segment's sequence number.
     var sequence: UInt64
-    /// Drawn at random; goes into the checksums of the segment's frames.
+    /// A random value that goes into the checksums of the segment's frames.
     var salt: UInt64
     /// The entry before the segment's first one.
     var base: (index: LogIndex, term: Term)

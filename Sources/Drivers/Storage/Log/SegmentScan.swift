@@ -5,13 +5,13 @@ struct SegmentScan {
     var header: SegmentHeader
     /// The offset for the next frame.
     var end: Int
-    /// The last frame, which the header is while there is no other.
+    /// The byte range of the last frame; that of the header frame if there is no other.
     var last: Range<Int>
     /// The byte range of a torn write, which must be cleared first.
     var torn: Range<Int>?
 
-    /// Reads a segment into `contents`. Returns nil if it was never finished being made, which only the last may be.
-    /// Throws `.corrupt`, naming file and offset, for anything that an interrupted write can not explain.
+    /// Reads a segment into `contents`. Returns nil if its creation was interrupted, which is allowed only for the last
+    /// one. Throws `.corrupt`, naming file and offset, for anything that an interrupted write can not explain.
     static func read(
         _ bytes: [UInt8],
         name: String,
@@ -85,7 +85,7 @@ struct SegmentScan {
         }
     }
 
-    /// Beyond the last frame there may only be what one interrupted write left.
+    /// Checks that the bytes after the last frame are at most the remains of one torn write.
     private mutating func finish(
         _ bytes: [UInt8],
         name: String,

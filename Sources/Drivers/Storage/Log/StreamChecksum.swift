@@ -3,10 +3,10 @@ package struct StreamChecksum: Sendable {
     /// The checksum of all that was added.
     package private(set) var value: UInt32 = 0
 
-    /// Of nothing.
+    /// Creates the checksum of no bytes.
     package init() {}
 
-    /// Goes on with more bytes.
+    /// Adds bytes to the checksum.
     package mutating func add(_ bytes: [UInt8]) {
         self.value = Checksum.of(bytes[...], after: self.value)
     }

@@ -1,8 +1,8 @@
 package import Raft
 
-// Logs that do not begin with the first entry of all.
+// Creation and repair of logs that start after a given entry.
 extension WriteAheadLog {
-    /// Makes the log of a member whose state came from elsewhere: it goes on after `base`, and holds nothing yet.
+    /// Creates an empty log that continues after `base`, for a member whose state came from elsewhere.
     ///
     /// The directory must not have a log. Open it with `open` afterwards.
     package static func begin(
@@ -24,10 +24,10 @@ extension WriteAheadLog {
         try LogSalvage.read(disk, after: applied)
     }
 
-    /// Starts a log over in place of one that may be damaged, with `entries` after `base`.
+    /// Replaces a possibly damaged log with a new one that has `entries` after `base`.
     ///
-    /// The segments that were there stay beside it, under names that end in `.damaged` and that nobody reads. A crash
-    /// on the way leaves them in their place, alone or with the new one behind them: then this can be done again.
+    /// The old segments are renamed to end in `.damaged` and are never read. A crash midway leaves them in place, with
+    /// or without the new segment, and the call can be repeated.
     package static func replace(
         on disk: any Disk,
         base: (index: LogIndex, term: Term),
@@ -48,7 +48,7 @@ extension WriteAheadLog {
         try disk.sync()
     }
 
-    /// Makes a segment, which comes to be with all its entries or not at all.
+    /// Atomically creates a segment with all of its entries.
     private static func make(
         _ header: SegmentHeader,
         entries: [LogEntry],

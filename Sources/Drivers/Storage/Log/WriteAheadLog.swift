@@ -2,8 +2,8 @@ package import Raft
 
 /// The replicated log on disk: segments of frames, each appended and synced as one group.
 ///
-/// Used by one thread at a time. After an error it must not be used again, for what is on disk is not known any more;
-/// save for `.full`: then the same may be appended once more, when there is room.
+/// Use it from one thread at a time. After an error it must not be used again, because the disk's state is unknown. The
+/// exception is `.full`: the same append may be retried when there is room.
 package final class WriteAheadLog {
     /// The segment size and the source of segment salts.
     package struct Settings: Sendable {
@@ -12,7 +12,7 @@ package final class WriteAheadLog {
         /// Draws the salts.
         package var drawSalt: @Sendable () -> UInt64
 
-        /// Segments of a size.
+        /// Creates settings. The segment size is at least 4,096 bytes.
         package init(
             segmentSize: Int = 16 << 20,
             drawSalt: @escaping @Sendable () -> UInt64 = { .random(in: 1 ... .max) }
@@ -35,13 +35,13 @@ package final class WriteAheadLog {
 
     private let disk: any Disk
     private let settings: Settings
-    /// Older segments: sequence, and the base of the segment after it, which tells its last entry at the latest.
+    /// The older segments. `lastIndex` is the next segment's base, an upper bound of the segment's last entry.
     private var sealed: [(sequence: UInt64, lastIndex: LogIndex)] = []
     private var active: Segment
     private var last: (index: LogIndex, term: Term)
     private var hardState: HardState
     private var waiting: HardState?
-    /// Room for the next group.
+    /// A reusable buffer for the next group commit.
     private var scratch: [UInt8] = []
 
     private init(
@@ -95,8 +95,8 @@ package final class WriteAheadLog {
                 contents.tornBytes = torn.count
             }
             guard isLast else { continue }
-            // What is read counts as durable from here on. A process that was killed between write and sync has left
-            // it to the kernel; after a sync that failed the kernel even takes it for written, unless it comes anew.
+            // What was read must be durable from here on. A process killed between write and sync left it in the page
+            // cache, and after a failed sync the kernel treats it as written unless it is written again.
             try file.write(Array(bytes[scan.last]), at: scan.last.lowerBound)
             try file.sync()
             try disk.sync()
@@ -139,7 +139,7 @@ package final class WriteAheadLog {
         do throws(StorageError) {
             try file.allocate(size)
         } catch {
-            // What it got is given back, for others to go on.
+            // Free the partly allocated space, so that other writers can go on.
             if error.code == .full { try disk.remove(SegmentHeader.name(header.sequence)) }
             throw error
         }
@@ -167,9 +167,9 @@ package final class WriteAheadLog {
             return nil
         }
         guard hardState != nil || !entries.isEmpty else { return nil }
-        // Until it is written: there may be no room.
+        // Keep the hard state until it is written: the disk may be full.
         self.waiting = hardState
-        // One array for all groups, unless a group was large: fresh memory costs more than what is written to it.
+        // Reuse one buffer, unless a group was large: fresh memory costs more than filling it.
         var frame: [UInt8] = []
         swap(&frame, &self.scratch)
         frame.removeAll(keepingCapacity: frame.capacity <= Self.scratchBytesMax)
@@ -192,7 +192,7 @@ package final class WriteAheadLog {
         return duration
     }
 
-    /// Removes segments of which no entry after `index` is needed.
+    /// Removes the sealed segments that hold no entry after `index`.
     package func release(through index: LogIndex) throws(StorageError) {
         let count = self.sealed.prefix { $0.lastIndex <= index }.count
         guard count > 0 else { return }
@@ -201,10 +201,10 @@ package final class WriteAheadLog {
         try self.disk.sync()
     }
 
-    /// Starts over after a snapshot that stands for everything up to `base`: what the log holds is void.
+    /// Discards the log and restarts it after a snapshot that covers everything up to `base`.
     ///
-    /// A crash on the way leaves either the old log, which the state is ahead of, or the new one. Without a new
-    /// hard state the last one stays, for a vote that was given must not be forgotten.
+    /// A crash midway leaves either the old log, which the state is ahead of, or the new one. Without a new hard state
+    /// the last one is kept, because a vote must not be forgotten.
     package func startOver(base: (index: LogIndex, term: Term), hardState: HardState?) throws(StorageError) {
         var hardState = hardState ?? self.waiting ?? self.hardState
         hardState.commitIndex = max(hardState.commitIndex, base.index)
@@ -230,7 +230,7 @@ package final class WriteAheadLog {
     package var segmentCount: Int { self.sealed.count + 1 }
 
     private func roll(payload: Int) throws(StorageError) {
-        // A later segment vouches for the earlier ones being whole.
+        // Recovery assumes that every segment but the last is complete.
         try self.active.file.sync()
         let header = SegmentHeader(
             sequence: self.active.header.sequence + 1,

@@ -1,6 +1,6 @@
 internal import CLinux
 
-/// Looks for the end of zeros, of which segments are made before anything is written to them.
+/// Scans for zero bytes, with which new segments are filled.
 enum Zeros {
     /// The position of the first non-zero byte; nil if there is none.
     static func end(in bytes: ArraySlice<UInt8>) -> Int? {

@@ -2,19 +2,19 @@ internal import Glibc
 internal import MVCC
 package import Raft
 
-/// A state of the file to which a power cut can not reach.
+/// A durable version of the state file that survives a power cut.
 ///
-/// LMDB names its newest state in one of the file's first two pages, and never overwrites a page that a reader may
-/// still look at. So: a reader is opened and the two pages are copied; the file is synced; the copy is stored in a
-/// file of its own, twice, for nothing else can tell what was durable. As long as the reader stays open every page of
-/// that state stays as it is, whatever is written unsynced after it, and putting the two pages back goes back to it.
-/// The log before it is no longer needed.
+/// LMDB records its newest state in one of the file's first two pages, and never overwrites a page that a reader may
+/// still use. A checkpoint therefore opens a reader, copies the two pages and syncs the file. It stores the copy in two
+/// separate files, because nothing else records what was durable. While the reader stays open, later unsynced writes
+/// cannot change any page of that state, and restoring the two pages rolls back to it. The log before the checkpoint is
+/// no longer needed.
 package final class Checkpoint {
     /// The files that it is stored in.
     static let names = ["checkpoint", "checkpoint.copy"]
     private static let magic: UInt64 = 0x4D61_7274_4368_6B31
     private static let bootBytes = 36
-    /// LMDB takes the machine's.
+    /// LMDB's page size, which is the machine's.
     private static let pageSize = Int(sysconf(Int32(_SC_PAGESIZE)))
 
     /// The last log entry that it contains.
@@ -42,9 +42,9 @@ package final class Checkpoint {
         self.pages = try file.read(at: 0, count: 2 * Self.pageSize)
     }
 
-    /// Makes it durable; blocks for as long as the disk takes. From its return on the state can be gone back to, for
-    /// as long as this object lives: let go of the checkpoint before it only then. Does nothing if a newer one is
-    /// durable already.
+    /// Makes the checkpoint durable, blocking on the disk. After it returns, the file can be rolled back to this state
+    /// for as long as this object lives; release the previous checkpoint only then. Does nothing if a newer checkpoint
+    /// is already durable.
     package func persist() throws(StorageError) {
         try self.order.persist(self.place) { () throws(StorageError) in try self.store() }
     }
@@ -71,24 +71,24 @@ package final class Checkpoint {
         try disk.sync()
     }
 
-    /// Takes a state file that nobody has open for a checkpoint as it is.
+    /// Stores a checkpoint of a state file as it is. Nobody may have the file open.
     static func vouch(forStateIn disk: PosixDisk) throws(StorageError) {
         let pages = try disk.open(StateFile.dataName).read(at: 0, count: 2 * Self.pageSize)
         guard pages.count == 2 * Self.pageSize else { throw Self.cutOff(disk, at: pages.count) }
         try Self.store(pages, in: disk)
     }
 
-    /// Prepares a state file to be opened: goes back to its checkpoint if the machine was restarted since, if what was
-    /// written after it is damaged, or in any case if not `trustsMemory`.
+    /// Prepares a state file to be opened. It rolls back to the checkpoint if the machine has rebooted since, if later
+    /// writes are damaged, or if `trustsMemory` is false.
     ///
-    /// `trustsFile`: without a checkpoint that can be read, the file is taken as it is. Throws `.corrupt`, and changes
-    /// nothing, if the checkpoint is damaged, too.
+    /// With `trustsFile`, a file without a readable checkpoint is accepted as it is. Throws `.corrupt`, and changes
+    /// nothing, if the checkpoint is damaged too.
     static func recover(in disk: PosixDisk, trustsMemory: Bool, trustsFile: Bool) throws(StorageError) {
         let names = try disk.names()
         guard names.contains(StateFile.dataName) else { return }
         guard trustsFile || Self.names.contains(where: names.contains) else {
-            // It was never finished being made, and the log has everything. Set aside rather than removed, for the
-            // case that somebody lost the checkpoint: then the log refuses to start without the state.
+            // The file's creation never finished, and the log has everything. Set it aside rather than remove it, in
+            // case somebody lost the checkpoint: then the log refuses to start without the state.
             try disk.rename(StateFile.dataName, to: StateFile.unfinishedName)
             return
         }
@@ -125,7 +125,7 @@ package final class Checkpoint {
         }
     }
 
-    /// The checkpoint on disk: the run of the machine that it is of, and the two pages.
+    /// Reads the stored checkpoint: the boot ID at the time of writing, and the two meta pages.
     private static func read(in disk: PosixDisk) throws(StorageError) -> (boot: [UInt8], pages: [UInt8]) {
         for name in Self.names {
             if let checkpoint = Self.read(name, in: disk) { return checkpoint }
@@ -142,7 +142,7 @@ package final class Checkpoint {
         return (Array(bytes[8..<head]), Array(bytes[head..<head + pageBytes]))
     }
 
-    /// Tells one run of the machine from the next.
+    /// Returns the kernel's boot ID, which changes with every reboot.
     private static func bootIdentifier() -> [UInt8] {
         let descriptor = open("/proc/sys/kernel/random/boot_id", O_RDONLY | O_CLOEXEC)
         guard descriptor >= 0 else { return Self.unknownBoot() }
@@ -153,7 +153,7 @@ package final class Checkpoint {
     }
 
     private static func unknownBoot() -> [UInt8] {
-        // Differs from whatever is stored, so that the checkpoint is gone back to.
+        // This differs from any stored boot ID, which forces a rollback to the checkpoint.
         (0..<Self.bootBytes).map { _ in .random(in: 128...255) }
     }
 }

@@ -19,15 +19,15 @@ final class CountsHistory: Sendable {
         self.states.withLock { states in states.last { $0.transaction == transaction }?.counts }
     }
 
-    /// Remembers the counts of the state that a transaction leaves; called before it is committed, so that whoever sees
-    /// the state finds them. Without counts nothing more is known.
+    /// Records the counts after a transaction. Call it before the commit, so that every reader of the new state finds
+    /// them. Nil clears the history.
     func note(_ counts: KeyCounts?, of transaction: Int) {
         self.states.withLock { states in
             guard let counts else {
                 states = []
                 return
             }
-            // One that was given up may have had the same number.
+            // An aborted transaction may have had the same ID.
             states.removeAll { $0.transaction == transaction }
             if states.count == Self.statesMax { states.removeFirst() }
             states.append(State(transaction: transaction, counts: counts))

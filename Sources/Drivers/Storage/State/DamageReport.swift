@@ -1,7 +1,7 @@
 internal import MVCC
 internal import Synchronization
 
-/// The corruption found while reading a state: each damaged piece is refused by name and reported once.
+/// The corruption found while reading a state. Reading a damaged piece fails with its name, and each is reported once.
 package final class DamageReport: Sendable {
     /// Something that has a checksum of its own.
     enum Piece: Hashable {
@@ -27,12 +27,12 @@ package final class DamageReport: Sendable {
     /// The pieces that were found damaged.
     var pieces: [Piece] { self.state.withLock { Array($0.known.keys) } }
 
-    /// Calls `tell` from now on for each piece that is found, on the reader's thread: it must not block.
+    /// Sets the callback for newly found damage. It runs on the reader's thread and must not block.
     package func handle(by tell: @escaping @Sendable (_ message: String) -> Void) {
         self.state.withLock { $0.tell = tell }
     }
 
-    /// Returns the error that refuses a piece. `describe` says what it is, and is asked when it is found.
+    /// Records a damaged piece and returns the error for reading it. `describe` is called only for a new piece.
     func refuse(_ piece: Piece, _ describe: () -> String) -> MVCCError {
         let (known, isFull) = self.state.withLock { ($0.known[piece], $0.known.count >= Self.knownMax) }
         if let known { return MVCCError(.damaged, known) }
@@ -45,7 +45,7 @@ package final class DamageReport: Sendable {
         return MVCCError(.damaged, message)
     }
 
-    /// A piece is whole again, or gone.
+    /// Forgets a piece that was repaired or removed.
     func forget(_ piece: Piece) {
         self.state.withLock { _ = $0.known.removeValue(forKey: piece) }
     }

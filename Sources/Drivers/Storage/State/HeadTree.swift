@@ -1,14 +1,14 @@
 internal import Glibc
 internal import MVCC
 
-/// The index of keys in a tree whose own keys are limited to 511 bytes.
+/// The key index, stored in an LMDB tree whose own keys are limited to 511 bytes.
 ///
-/// A key of up to 500 bytes is stored as it is. Longer ones that share their first 500 bytes share a bucket, stored
-/// under those bytes and a zero byte: so it sorts after the key of exactly these 500 bytes and before all that follow.
-/// A bucket's value is a list, sorted by suffix, of: length 4, suffix, head 36 bytes.
+/// A key of up to 500 bytes is stored as it is. Longer keys with the same first 500 bytes share a bucket, which is
+/// stored under those bytes plus a zero byte. It thus sorts after the key of exactly those 500 bytes and before all
+/// later keys. A bucket's value is a list, sorted by suffix, of length (4 bytes), suffix and head (36 bytes).
 ///
-/// Behind a head, and behind a bucket, are 4 bytes more: the CRC-32C of the tree's key and of all before. Older
-/// versions wrote none; they can read those of heads.
+/// Each head and each bucket is followed by a 4-byte CRC-32C of the tree's key and the preceding bytes. Older versions
+/// wrote no checksum; they can read heads that have one.
 struct HeadTree {
     static let keySizeMax = 500
     private static let checksumSize = 4

@@ -1,7 +1,7 @@
 package import MVCC
 package import Raft
 
-/// A change of the applied state under way. Sees itself; others see it once it is committed.
+/// A write transaction on the applied state. It sees its own changes; other views see them after the commit.
 package final class KeyspaceChange: KeyspaceView, KeyspaceWriter {
     /// The counts as they are after what was changed so far.
     private var changedCounts: KeyCounts?
@@ -18,19 +18,19 @@ package final class KeyspaceChange: KeyspaceView, KeyspaceWriter {
         self.changedCounts = history.counts(of: transaction.id - 1)
     }
 
-    /// Does without counts: the keys are about to be changed by other means.
+    /// Discards the key counts, because the keys are about to be changed directly in the trees.
     func forgetCounts() {
         self.changedCounts = nil
     }
 
-    /// Makes it visible. The object must not be used after it.
+    /// Commits the change. The object must not be used afterwards.
     package func commit() throws(StorageError) {
         try self.transaction.put(Self.numbersKey, self.numbers.encoded(), in: self.trees.numbers)
         self.history.note(self.changedCounts, of: self.transaction.id)
         try self.transaction.commit()
     }
 
-    /// Takes over the numbers that were put into the tree by other means.
+    /// Reloads `numbers` after they were written directly to the tree.
     func reloadNumbers() throws(StorageError) {
         self.numbers = try Self.readNumbers(self.transaction, self.trees)
     }
@@ -43,12 +43,12 @@ package final class KeyspaceChange: KeyspaceView, KeyspaceWriter {
         self.numbers.compactRevision = revision
     }
 
-    /// Notes up to where the garbage of compactions is removed.
+    /// Records the revision up to which compacted records have been removed.
     package func setSweptRevision(_ revision: Int64) {
         self.numbers.sweptRevision = revision
     }
 
-    /// Notes the last log entry that is applied: it is stored together with what the entry changed.
+    /// Records the last applied log entry. It is committed together with that entry's changes.
     package func setApplied(index: LogIndex, term: Term) {
         self.numbers.applied = (index, term)
     }
@@ -103,7 +103,7 @@ package final class KeyspaceChange: KeyspaceView, KeyspaceWriter {
 }
 
 extension LMDBTransaction {
-    /// `put` with the error that MVCC passes on.
+    /// Calls `put` and converts its error to an `MVCCError`.
     func store(_ key: [UInt8], _ value: [UInt8], in tree: Tree) throws(MVCCError) {
         do throws(StorageError) {
             try self.put(key, value, in: tree)
@@ -112,7 +112,7 @@ extension LMDBTransaction {
         }
     }
 
-    /// `remove` with the error that MVCC passes on.
+    /// Calls `remove` and converts its error to an `MVCCError`.
     func delete(_ key: [UInt8], from tree: Tree) throws(MVCCError) {
         do throws(StorageError) {
             try self.remove(key, from: tree)

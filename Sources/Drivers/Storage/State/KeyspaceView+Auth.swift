@@ -1,6 +1,7 @@
 package import MVCC
 
-// Users and roles are stored in etcd's form. Whether they matter: one byte, and the revision, 8 bytes, big-endian.
+// Users and roles are stored in etcd's format. The settings are an enabled flag (1 byte) and the auth revision (8
+// bytes, big-endian).
 extension KeyspaceView {
     static let authKey = Array("auth".utf8)
 

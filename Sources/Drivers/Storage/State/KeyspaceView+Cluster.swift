@@ -1,7 +1,7 @@
 internal import MVCC
 package import Raft
 
-// Who takes part, as the state knows it: changed by applying entries of the log, so that it goes with them.
+// The cluster membership in the state. It changes as log entries are applied, so it stays consistent with them.
 extension KeyspaceView {
     static let membershipKey = Array("membership".utf8)
     static let snapshotKey = Array("snapshot".utf8)
@@ -19,7 +19,7 @@ extension KeyspaceView {
         }
     }
 
-    /// The entry up to which this state came as a snapshot from another member; nil if none ever did.
+    /// The last entry of the latest snapshot received from another member; nil if there never was one.
     package func snapshotEnd() throws(StorageError) -> (index: LogIndex, term: Term)? {
         let lookup = self.transaction.with(Self.snapshotKey, in: self.trees.numbers) { bytes in
             bytes.count == 16 ? (LogIndex(bytes.bigEndian64(at: 0)), Term(bytes.bigEndian64(at: 8))) : nil
@@ -46,12 +46,12 @@ extension KeyspaceView {
 }
 
 extension KeyspaceChange {
-    /// Notes who takes part from here on.
+    /// Stores the current membership.
     package func setMembership(_ membership: Membership) throws(StorageError) {
         try self.transaction.put(Self.membershipKey, membership.encoded(), in: self.trees.numbers)
     }
 
-    /// Notes what is known of a member; nothing once it is removed, so that its identifier is never taken again.
+    /// Stores a member's record. A removed member keeps an empty record, so that its ID is never reused.
     package func setMemberRecord(_ record: [UInt8], of id: NodeID) throws(StorageError) {
         var key: [UInt8] = []
         key.append(bigEndian: id.rawValue)

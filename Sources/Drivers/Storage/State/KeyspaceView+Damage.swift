@@ -1,8 +1,8 @@
 internal import MVCC
 
-// What becomes of records that are not any more what was written.
+// The handling of corrupt records.
 extension KeyspaceView {
-    /// The error that refuses a record. It names the key whose value is lost with it, for people to write it anew.
+    /// Returns the error for a corrupt record. It names the key whose value is lost, so that a user can rewrite it.
     func refusal(of revision: Revision) -> MVCCError {
         self.damage.refuse(.record(revision)) {
             guard let key = self.key(changedLastAt: revision) else {
@@ -12,7 +12,7 @@ extension KeyspaceView {
         }
     }
 
-    /// Looks through the whole index: nothing that the record itself says can be relied on.
+    /// Finds the key last changed at a revision. It scans the whole index, since the record itself cannot be trusted.
     private func key(changedLastAt revision: Revision) -> String? {
         var found: String?
         try? self.heads.visit(KeyRange(key: [], rangeEnd: [0])) { key, head in

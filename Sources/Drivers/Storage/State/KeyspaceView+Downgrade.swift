@@ -3,7 +3,7 @@ package import MVCC
 extension KeyspaceView {
     static let downgradeKey = Array("downgrade".utf8)
 
-    /// The version that the cluster is on its way down to, if any.
+    /// The target version of a downgrade in progress, if any.
     package func downgrade() throws(StorageError) -> String? {
         let stored = self.transaction.with(Self.downgradeKey, in: self.trees.numbers) { bytes in
             String(decoding: bytes.withUnsafeBufferPointer { Array($0) }, as: UTF8.self)

@@ -1,14 +1,15 @@
 internal import CLinux
 internal import MVCC
 
-/// The checksum of a stored `RevisionRecord`: 24 bits made of the CRC-32C of its revision and of all else, in the three
-/// bytes that the record leaves free, so that versions without checksums read it as well. 0: written by one of those.
+/// The checksum of a stored `RevisionRecord`: 24 bits derived from the CRC-32C of its revision and its other bytes. It
+/// occupies three bytes that the record leaves unused, so versions without checksums can still read the record. Those
+/// versions write 0.
 ///
 /// It costs about 0.1 µs for each KiB that is read.
 enum RecordChecksum {
     private static let place = 13..<16
 
-    /// Puts the checksum into a record that is complete but for it.
+    /// Writes the checksum into an otherwise complete record.
     static func seal(_ record: UnsafeMutableRawBufferPointer, at revision: Revision) {
         let sum = Self.sum(of: UnsafeRawBufferPointer(record), at: revision)
         record[Self.place.lowerBound] = UInt8(truncatingIfNeeded: sum >> 16)
@@ -20,7 +21,7 @@ enum RecordChecksum {
     /// first protobuf field.
     static func holds(for record: Span<UInt8>, at revision: Revision) -> Bool {
         guard record.count > RevisionRecord.headerSize else { return false }
-        // Records are seldom in the cache, and lie apart, where the processor does not read ahead by itself.
+        // Records are seldom in the CPU cache, and are too scattered for the hardware prefetcher.
         record.withUnsafeBytes { martlet_prefetch($0.baseAddress, $0.count) }
         let stored = record.bigEndian32(at: Self.place.lowerBound - 1) & 0xFF_FFFF
         guard stored != 0 else { return record[RevisionRecord.headerSize] == 0x0A }

@@ -1,7 +1,7 @@
 internal import MVCC
 package import Raft
 
-/// A copy of a state in a file of its own, as it goes from one member to another.
+/// A copy of a state in its own file, which one member sends to another as a snapshot.
 package struct StateCopy: Sendable {
     /// The file.
     package let path: String
@@ -18,7 +18,7 @@ extension StateFile {
         return try Self.examineCopy(at: path)
     }
 
-    /// Says what a copy holds; throws if it is not whole.
+    /// Validates a copy and returns its metadata. Throws if it is corrupt.
     package static func examineCopy(at path: String) throws(StorageError) -> StateCopy {
         let environment = try Self.openCopy(at: path)
         let trees = try environment.openExistingTrees(["numbers"])
@@ -39,9 +39,9 @@ extension StateFile {
         }
     }
 
-    /// Puts what a copy holds in place of all that is here, as one change: a crash leaves the old or the new state.
+    /// Atomically replaces the whole state with a copy's contents: a crash leaves the old or the new state.
     ///
-    /// Views that are open go on to see the old one. Called by the thread that makes changes.
+    /// Open views continue to see the old state. Call it on the writer thread.
     package func replace(withCopyAt path: String) throws(StorageError) {
         let source = try Self.openCopy(at: path)
         let sourceTrees = try source.openExistingTrees(StateTrees.names)

@@ -1,7 +1,7 @@
 internal import MVCC
 
 extension StateFile {
-    /// Counts the keys there are, for the first time. An index of keys that is damaged is made anew.
+    /// Computes the initial key counts. A damaged key index is rebuilt.
     func countKeysOrRebuild() throws(StorageError) {
         do throws(StorageError) {
             try self.countKeys()
@@ -12,7 +12,7 @@ extension StateFile {
         }
     }
 
-    /// Makes the index of keys from the records, the newest of which says for each key all that the index does.
+    /// Rebuilds the key index from the records. A key's newest record has all that its index entry needs.
     private func rebuildIndex() throws(StorageError) {
         let change = try self.change()
         change.forgetCounts()

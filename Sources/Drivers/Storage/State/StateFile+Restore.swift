@@ -1,7 +1,7 @@
 internal import Glibc
 package import Raft
 
-// A state that goes on as that of another member.
+// Restoring a state file as the state of another member.
 extension StateFile {
     private static let chunkBytes = 1 << 20
 
@@ -10,9 +10,9 @@ extension StateFile {
         try LMDBMeta.begins(ForeignFile.open(path))
     }
 
-    /// Opens a copy of a state file in another directory, as it was when its process ended or the power was cut.
+    /// Copies a state file, as left by an exit or a power cut, to another directory and opens the copy.
     ///
-    /// No process may have the file open. Its checkpoint is taken along if it lies beside it.
+    /// No process may have the file open. Its checkpoint is copied too if it is in the same directory.
     package convenience init(copyOf path: String, to disk: PosixDisk) throws(StorageError) {
         try Self.copy(path, to: Self.dataName, in: disk)
         let directory = path.lastIndex(of: "/").map { String(path[...$0]) } ?? ""
@@ -37,8 +37,8 @@ extension StateFile {
 }
 
 extension KeyspaceChange {
-    /// Forgets all that belongs to the member and the cluster it comes from: it is what the log led to up to `applied`
-    /// of another one, whose members are to be noted next. Alarms stay behind, and users and roles if told so.
+    /// Detaches the state from its old member and cluster, and marks it as applied up to `applied` in a new log. The
+    /// caller records the new members next. Alarms are dropped, and with `dropsAuthentication` so are users and roles.
     package func beginAnew(
         applied: (index: LogIndex, term: Term),
         dropsAuthentication: Bool

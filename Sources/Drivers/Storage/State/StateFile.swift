@@ -1,9 +1,9 @@
 internal import MVCC
 
-/// The applied state on disk: an LMDB file behind the log.
+/// The applied state on disk: an LMDB file that trails the log.
 ///
-/// Commits are not synced. What a process leaves behind when it is killed is whole, for the kernel has it; what a
-/// power cut leaves is not, so the newest `Checkpoint` is gone back to. Either way the log brings the state up to date.
+/// Commits are not synced. The file is intact after the process is killed, because the kernel has the data. After a
+/// power cut it is not, so it is rolled back to the newest `Checkpoint`. Either way the log brings it up to date.
 package final class StateFile: Sendable {
     static let dataName = "state.mdb"
     /// The name of a state file that is set aside because it has no checkpoint.
@@ -18,12 +18,12 @@ package final class StateFile: Sendable {
     private let disk: PosixDisk
     private let checkpointOrder = CheckpointOrder()
 
-    /// Opens the state in a directory, or starts one there. The first checkpoint is taken at once.
+    /// Opens the state in a directory, or creates one there. The first checkpoint is taken at once.
     ///
-    /// `sizeMax` is the address space reserved for the file; it can not grow beyond. `trustsMemory` false: behave as
-    /// if the machine had been restarted, and go back to the checkpoint. `trustsFile`: take the file as it is if it
-    /// has lost its checkpoint, as one that was copied has. Throws `.corrupt`, naming file and offset, if a page
-    /// leads astray.
+    /// `sizeMax` is the address space reserved for the file, and thus its maximum size. If `trustsMemory` is false, the
+    /// file is rolled back to the checkpoint, as after a reboot. With `trustsFile`, a file that has lost its
+    /// checkpoint, such as a copy, is accepted as it is. Throws `.corrupt`, naming file and offset, if a page is
+    /// invalid.
     package init(
         disk: PosixDisk,
         sizeMax: Int = 64 << 30,
@@ -48,7 +48,7 @@ package final class StateFile: Sendable {
         withExtendedLifetime(checkpoint) {}
     }
 
-    /// Gives a damaged state file another name, so that the next one that is opened is new.
+    /// Renames a damaged state file, so that the next open creates a new one.
     package static func setAside(in disk: PosixDisk) throws(StorageError) {
         try disk.rename(Self.dataName, to: Self.dataName + ".damaged")
         try disk.sync()
@@ -64,7 +64,7 @@ package final class StateFile: Sendable {
         )
     }
 
-    /// Begins a change; the calling thread is the only one that makes any.
+    /// Begins a change. Only the single writer thread may call it.
     package func change() throws(StorageError) -> KeyspaceChange {
         try KeyspaceChange(
             transaction: self.environment.write(),
@@ -74,7 +74,7 @@ package final class StateFile: Sendable {
         )
     }
 
-    /// Counts the keys there are. Called by the thread that makes changes, when it does not know them.
+    /// Counts the keys. The writer thread calls it when it does not know the counts.
     func countKeys() throws(StorageError) {
         let view = try self.view()
         do throws(MVCCError) {
@@ -84,8 +84,8 @@ package final class StateFile: Sendable {
         }
     }
 
-    /// Takes what is committed by now for a checkpoint. Called by the thread that makes changes, between two of them;
-    /// `persist` may then be called by any, while changes go on.
+    /// Creates a checkpoint of the committed state. Call it on the writer thread between two changes. Any thread may
+    /// then call `persist` while changes go on.
     package func makeCheckpoint() throws(StorageError) -> Checkpoint {
         try Checkpoint(of: self.environment, view: self.view(), disk: self.disk, order: self.checkpointOrder)
     }

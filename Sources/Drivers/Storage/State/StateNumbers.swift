@@ -3,14 +3,14 @@ package import Raft
 
 /// The state's metadata beside keys and leases; stored as one value of five 8-byte big-endian integers.
 ///
-/// The last one is the term, of which there are never so many that it needs more than 4 bytes. The 4 before these are
-/// the CRC-32C of the value without them; 0 where an older version wrote it.
+/// The last one is the term, which never needs more than its low 4 bytes. Its high 4 bytes hold the CRC-32C of the rest
+/// of the value, or 0 if an older version wrote it.
 package struct StateNumbers: Sendable {
     /// The newest revision; 1 when nothing was ever written.
     package var currentRevision: Int64 = 1
     /// The oldest revision that may be read; 0 when nothing was ever compacted.
     package var compactRevision: Int64 = 0
-    /// Up to here the garbage of compactions is removed.
+    /// The revision up to which compacted records have been removed.
     package var sweptRevision: Int64 = 0
     /// The last log entry that is applied.
     package var applied: (index: LogIndex, term: Term) = (.zero, Term(0))

@@ -11,7 +11,7 @@ struct StateTrees: Sendable {
     /// "numbers" → `StateNumbers`; "membership" and "snapshot" → see `KeyspaceView+Cluster`,
     /// "alarms" → see `KeyspaceView+Alarms`, "downgrade" → `KeyspaceView+Downgrade`, "auth" → `KeyspaceView+Auth`.
     let numbers: Tree
-    /// Member identifier (8 bytes, big-endian) → what is known of it; empty once it is removed.
+    /// Member ID (8 bytes, big-endian) → the member's record, which is empty once the member is removed.
     let members: Tree
     /// Name of a user → `authpb.User`.
     let users: Tree

@@ -1,13 +1,13 @@
 internal import MVCC
 
-/// A lease in the state: its identifier (8 bytes, big-endian) → its time to live in seconds (8 bytes), and behind it
-/// what was left of it at its last checkpoint, where that is less (8 bytes).
+/// A stored lease. The key is its ID (8 bytes, big-endian). The value is its TTL in seconds (8 bytes), followed by the
+/// TTL that remained at its last checkpoint (8 bytes) if that is less.
 package struct StoredLease: Hashable, Sendable {
-    /// Its identifier.
+    /// The lease ID.
     package var id: Int64
-    /// Seconds, as granted.
+    /// The granted TTL in seconds.
     package var timeToLive: Int64
-    /// Seconds that were left at the last checkpoint; 0: all of them.
+    /// The seconds that remained at the last checkpoint; 0 means the full TTL.
     package var remaining: Int64
 
     init(id: Int64, timeToLive: Int64, remaining: Int64) {
@@ -25,7 +25,7 @@ package struct StoredLease: Hashable, Sendable {
         self.remaining = value.count == 16 ? Int64(bitPattern: value.bigEndian64(at: 8)) : 0
     }
 
-    /// The value.
+    /// Returns the stored value, without the ID.
     func encoded() -> [UInt8] {
         var bytes: [UInt8] = []
         bytes.append(bigEndian: UInt64(bitPattern: self.timeToLive))

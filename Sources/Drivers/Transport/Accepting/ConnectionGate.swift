@@ -6,8 +6,8 @@ internal import Synchronization
 
 /// The connection limit that all listeners of a process share, as they share its file descriptors.
 ///
-/// Anonymous and authenticated connections have separate quotas, so strangers can only displace strangers. A new
-/// connection is always admitted, as anonymous, and is safe from them once its client has authenticated.
+/// Anonymous and authenticated connections have separate quotas, so anonymous clients can only evict each other. A new
+/// connection is always admitted, as anonymous, and is safe from such eviction once its client has authenticated.
 ///
 /// State: `Mutex`; channels are closed after it is released.
 package final class ConnectionGate: Sendable {

@@ -7,8 +7,8 @@ struct ConnectionQuota {
         var perClient: Int
     }
 
-    /// Clients with at most this many connections count as equally modest. Otherwise a flood from many addresses, with
-    /// one connection each, would evict the client that opens two at once.
+    /// Clients with at most this many connections rank equally for eviction. Otherwise a flood from many addresses,
+    /// with one connection each, would evict the client that opens two at once.
     private static let modestCount = 32
 
     /// Each client's connections, oldest first. No list is empty.

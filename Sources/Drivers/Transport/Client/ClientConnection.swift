@@ -23,7 +23,7 @@ final class ClientConnection: Sendable {
         self.didChange = didChange
     }
 
-    /// Takes a place for one exchange, if there is one.
+    /// Reserves a slot for one exchange. Returns false if there is none.
     func reserve() -> Bool {
         self.state.withLock {
             guard !$0.isDraining, $0.active < $0.streamsMax else { return false }

@@ -20,7 +20,7 @@ struct ClientConnector: Sendable {
 
     var scheme: String { self.tls == nil ? "http" : "https" }
 
-    /// Tells connections that show the present certificate from those with an older one.
+    /// The version of the current client certificate, which identifies connections made with an older one.
     var certificateVersion: Int { self.tls?.version ?? 0 }
 
     /// Starts to connect. `didChange` is called whenever the connection may take more exchanges, or no more.
@@ -56,7 +56,7 @@ struct ClientConnector: Sendable {
         return promise.futureResult
     }
 
-    /// An address is no name for SNI (RFC 6066 §3); the certificate is checked against it all the same.
+    /// Creates the TLS handler. An IP address is not sent as SNI (RFC 6066 §3), but the certificate is checked for it.
     private func makeTLSHandler(_ tls: NIOSSLContext) throws -> NIOSSLClientHandler {
         var name = self.serverName
         if name == nil, case .tcp(let host, _) = self.endpoint { name = host }

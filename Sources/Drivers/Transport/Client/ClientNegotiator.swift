@@ -8,7 +8,7 @@ internal import NIOTLS
 final class ClientNegotiator: ChannelInboundHandler, RemovableChannelHandler {
     typealias InboundIn = ByteBuffer
 
-    /// Streams opened before the server has said how many it allows.
+    /// The stream limit that applies until the server's SETTINGS arrive.
     private static let streamsBeforeSettings = 100
 
     private let options: HTTPClientOptions
@@ -63,7 +63,7 @@ final class ClientNegotiator: ChannelInboundHandler, RemovableChannelHandler {
     func userInboundEventTriggered(context: ChannelHandlerContext, event: Any) {
         if case .handshakeCompleted(let name)? = event as? TLSUserEvent {
             switch (name, self.options.version) {
-            // A server without ALPN is taken at the client's word.
+            // Without ALPN, assume that the server speaks the version that the client chose.
             case ("h2", _), (nil, .http2): self.decide(.http2, context)
             case (_, .http2): self.promise.fail(TransportError(.connectFailed, "negotiate HTTP/2: not offered"))
             default: self.decide(.http1, context)

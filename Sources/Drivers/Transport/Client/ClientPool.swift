@@ -3,14 +3,14 @@ internal import NIOCore
 internal import NIOPosix
 internal import Synchronization
 
-/// The connections of a client. Gives each exchange a place on one, makes new ones when there is none. State: `Mutex`;
-/// everybody waiting is told after its release.
+/// A client's connection pool. It gives each exchange a slot on a connection, and connects when none is free. State:
+/// `Mutex`; waiters are resumed after the lock is released.
 final class ClientPool: Sendable {
     private typealias Waiter = CheckedContinuation<ClientConnection, any Error>
 
     private struct Member {
         let connection: ClientConnection
-        /// Of the certificate that the connection was made with.
+        /// The version of the client certificate that the connection was made with.
         let certificateVersion: Int
     }
 
@@ -53,7 +53,7 @@ final class ClientPool: Sendable {
         while true {
             let connection = try await self.connection(timeout: timeout)
             if exchange.start(over: connection.mailbox) { break }
-            // It closed in between; the pool has heard of it or will.
+            // The connection closed meanwhile; the pool knows that or soon will.
             connection.drain()
         }
         if let timeout {
@@ -82,7 +82,7 @@ final class ClientPool: Sendable {
 
     // MARK: Places
 
-    /// A connection with a place reserved on it.
+    /// Returns a connection with a slot reserved on it.
     private func connection(timeout: Duration?) async throws -> ClientConnection {
         if let connection = try self.state.withLock({ try self.reserve(&$0) }) { return connection }
         let id = self.state.withLock { state in
@@ -104,7 +104,7 @@ final class ClientPool: Sendable {
         }
     }
 
-    /// Takes a place on a connection that shows the present certificate, so that none is used until it has lapsed.
+    /// Reserves a slot on a connection with the current certificate, so that an old one is not used until it expires.
     private func reserve(_ state: inout State) throws -> ClientConnection? {
         guard !state.isShutDown else { throw Self.shutDownError }
         let version = self.connector.certificateVersion
@@ -112,7 +112,7 @@ final class ClientPool: Sendable {
         return state.connections.first { $0.certificateVersion == version && $0.connection.reserve() }?.connection
     }
 
-    /// Ends connections with an older certificate once they carry nothing.
+    /// Closes idle connections that were made with an older certificate.
     private func closeOutdated() {
         let version = self.connector.certificateVersion
         guard version > 0 else { return }
@@ -146,7 +146,7 @@ final class ClientPool: Sendable {
         waiter?.resume(throwing: error)
     }
 
-    /// Gives places to those who wait, in order, and connects if they need more.
+    /// Gives slots to the waiters in order, and connects if they need more.
     private func serve() {
         self.closeOutdated()
         while true {
@@ -181,7 +181,7 @@ final class ClientPool: Sendable {
     }
 
     private func connect() {
-        // Read before, so that a connection may count as older than it is, and is replaced, but never as newer.
+        // Read the version first: a connection may then count as older than it is and be replaced, but never as newer.
         let version = self.connector.certificateVersion
         self.connector.connect(didChange: { [weak self] in self?.serve() }).whenComplete { result in
             self.didConnect(result.map { Member(connection: $0, certificateVersion: version) })

@@ -87,7 +87,7 @@ final class HTTP1ClientHandler: ChannelDuplexHandler, ExchangeMailbox.Consumer, 
         case .body(let bytes):
             self.uncreditedBytes += bytes.readableBytes - current.exchange.receive(bytes)
         case .end(let trailers):
-            // Not before the end: the decoder still has its last word to say after the head.
+            // Upgrade only at the end part: the decoder still emits that after the head.
             if current.isUpgraded { return self.upgrade(current) }
             current.exchange.receiveEnd(trailers: trailers.map(HTTPHeaders.init))
             self.current?.isResponseOver = true
@@ -122,7 +122,7 @@ final class HTTP1ClientHandler: ChannelDuplexHandler, ExchangeMailbox.Consumer, 
                 work.parts.removeFirst()
                 self.begin(exchange, head: head, rest: work.parts, context: context)
             } else if !exchange.isStarted {
-                // Given up before it began.
+                // The exchange was cancelled before it started.
                 self.connection.release()
                 continue
             }

@@ -3,7 +3,7 @@ package struct HTTPClientOptions: Sendable {
     /// The protocol to speak.
     package enum Version: Hashable, Sendable {
         case http1
-        /// With prior knowledge on plaintext.
+        /// HTTP/2; on plaintext, with prior knowledge.
         case http2
         /// ALPN decides; HTTP/1.1 on plaintext.
         case negotiated
@@ -13,7 +13,7 @@ package struct HTTPClientOptions: Sendable {
     package var version = Version.http2
     /// The connect timeout, including the TLS handshake.
     package var connectTimeout = Duration.seconds(10)
-    /// Connections at a time. HTTP/2 opens a second one only when the first carries all the streams its peer allows.
+    /// The maximum number of connections. HTTP/2 opens a second one only when the first is at its peer's stream limit.
     package var connectionsMax = 16
     /// The idle timeout of a connection without requests.
     package var idleTimeout = Duration.seconds(300)
@@ -24,7 +24,7 @@ package struct HTTPClientOptions: Sendable {
     package var keepaliveTimeout = Duration.seconds(15)
     /// HTTP/2 flow-control window of one response.
     package var streamWindowBytes = 1024 * 1024
-    /// Bytes of one response head.
+    /// The maximum size of a response head in bytes.
     package var headerBytesMax = 256 * 1024
     /// Bytes of a request body that may wait for the peer before `write` suspends.
     package var writeBufferBytesMax = 256 * 1024

@@ -1,4 +1,4 @@
-/// A response whose body is still arriving. Letting go of it and of its body before the end cancels the exchange.
+/// A response whose body is still arriving. Releasing both it and its body before the end cancels the exchange.
 package struct HTTPClientResponse: Sendable {
     /// The status code.
     package var status: Int

@@ -8,7 +8,7 @@ package struct HTTPRequestWriter: Sendable {
         self.lease = lease
     }
 
-    /// Sends a piece of the body; suspends while the peer is behind.
+    /// Sends a piece of the body. Suspends on backpressure.
     package func write(_ bytes: ByteBuffer) async throws {
         try await self.lease.exchange.write(bytes)
     }
@@ -18,7 +18,7 @@ package struct HTTPRequestWriter: Sendable {
         try self.lease.exchange.finish(trailers: nil)
     }
 
-    /// Gives the whole exchange up, response included.
+    /// Cancels the whole exchange, including the response.
     package func cancel() {
         self.lease.exchange.abandon(CancellationError())
     }

@@ -4,16 +4,16 @@ package import NIOCore
 package import NIOPosix
 internal import Synchronization
 
-/// The lookups of host names that are under way.
+/// A host name resolver that tracks the lookups in progress.
 ///
-/// The C library's lookup blocks, for half a minute and more where no name server answers. So every name has a thread
-/// of its own, shared by all who ask for it meanwhile, and none waits behind another's. An address is never looked up.
-/// State: `Mutex`.
+/// The C library's lookup blocks, for half a minute or more if no name server answers. So each name gets its own
+/// thread, which concurrent callers share, and no name waits for another. An IP address is never looked up. State:
+/// `Mutex`.
 package final class NameLookups: Sendable {
     /// The lookups of this process, by getaddrinfo(3).
     package static let shared = NameLookups { try SystemLookup.addresses(of: $0) }
 
-    /// Names looked up at a time; more fail at once.
+    /// The maximum number of names being looked up at once. Further lookups fail immediately.
     private static let namesMax = 64
 
     private typealias Answer = EventLoopPromise<[SocketAddress]>
@@ -21,7 +21,7 @@ package final class NameLookups: Sendable {
     private let lookUp: @Sendable (String) throws -> [SocketAddress]
     private let waiting = Mutex<[String: [Answer]]>([:])
 
-    /// Lookups by a function that may block.
+    /// Creates a resolver that calls `lookUp`, which may block.
     init(lookUp: @escaping @Sendable (String) throws -> [SocketAddress]) {
         self.lookUp = lookUp
     }

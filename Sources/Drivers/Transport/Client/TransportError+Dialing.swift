@@ -24,7 +24,7 @@ extension TransportError {
 
     private static func text(of errnoCode: CInt) -> String {
         switch errnoCode {
-        // The two that the C library words differently.
+        // The C library words these two differently from Go.
         case EHOSTUNREACH: "no route to host"
         case ETIMEDOUT: "connection timed out"
         default: String(cString: strerror(errnoCode)).lowercased()

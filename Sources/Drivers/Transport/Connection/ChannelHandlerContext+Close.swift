@@ -5,7 +5,7 @@ extension ChannelHandlerContext {
     /// The timeout for a peer to read pending data before its connection is closed.
     private static var closeTimeout: TimeAmount { .seconds(20) }
 
-    /// Closes the connection when `lastWrite` has left it: closing drops what has not.
+    /// Closes the connection once `lastWrite` is sent, because closing drops unsent data.
     /// - Parameter linger: the duration of a lingering close, in which input is read and dropped so that no reset
     ///   overtakes the last bytes (RFC 9112 §9.6); nil for none.
     func close(after lastWrite: EventLoopFuture<Void>, lingering linger: TimeAmount? = nil) {
@@ -22,8 +22,8 @@ extension ChannelHandlerContext {
 }
 
 extension Channel {
-    /// Closes a server's connection at once, and drops what was not sent: TLS would keep that for seconds, to take
-    /// leave of a peer that does not read. On the event loop.
+    /// Closes a server's connection at once and drops unsent data. A TLS shutdown would keep that data for seconds if
+    /// the peer does not read. Call it on the event loop.
     func abort() {
         let tls = try? self.pipeline.syncOperations.context(handlerType: NIOSSLServerHandler.self)
         if let tls { tls.close(promise: nil) } else { self.close(promise: nil) }

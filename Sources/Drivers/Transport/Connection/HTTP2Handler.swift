@@ -30,7 +30,7 @@ final class HTTP2Handler: ChannelInboundHandler, ExchangeMailbox.Consumer {
     private var streams: [Int32: Stream] = [:]
     private var starting: [(HTTPServerRequest, Exchange)] = []
     private var liveness: LivenessTimer?
-    /// Only of a server.
+    /// The tracker of unsent data; nil on a client.
     private var backlog: ConnectionBacklog?
     /// True if body data was sent since the last backlog update.
     private var hasSent = false
@@ -138,7 +138,7 @@ final class HTTP2Handler: ChannelInboundHandler, ExchangeMailbox.Consumer {
     }
 
     private func act(on action: LivenessMachine.Action) {
-        // The timer fires every now and then whatever happens: the clock that bounds the rate of control frames.
+        // The timer fires regularly in any case, so it also drives the rate limit on control frames.
         self.session.refillControlFrames()
         switch action {
         case .none: return
@@ -149,7 +149,7 @@ final class HTTP2Handler: ChannelInboundHandler, ExchangeMailbox.Consumer {
             self.session.goAway()
             if case .client(let connection) = self.side { connection.drain() }
             self.pump()
-            // A peer that does not even read that is not waited for.
+            // Do not wait for a peer that does not even read the GOAWAY.
             if case .server = self.side, let context = self.context { self.closeAfterFlush(context) }
             return
         case .close(let reason):
@@ -192,7 +192,7 @@ final class HTTP2Handler: ChannelInboundHandler, ExchangeMailbox.Consumer {
                 self.handleEvents()
                 if output.isEmpty { break }
                 for bytes in output { context.write(self.wrapOutboundOut(bytes), promise: nil) }
-                // Each time: TLS keeps what is not flushed, and says meanwhile that there is room for more.
+                // Flush every time: TLS buffers unflushed data while it still reports the channel as writable.
                 context.flush()
             }
         } catch {
@@ -226,7 +226,7 @@ final class HTTP2Handler: ChannelInboundHandler, ExchangeMailbox.Consumer {
             guard let opened = self.open(exchange, head, isLast: Self.isBodyless(work.parts)) else { return }
             key = opened
         } else if key == 0, case .client(let connection) = self.side {
-            // Given up before it began.
+            // The exchange was cancelled before it started.
             return connection.release()
         }
         let streamID = HTTP2StreamID(rawValue: key)
@@ -285,7 +285,7 @@ final class HTTP2Handler: ChannelInboundHandler, ExchangeMailbox.Consumer {
             let head = HTTP2Head(status: head.status, fields: Self.withoutConnectionFields(head.headers.fields))
             do {
                 if head.status == 101 {
-                    // There is nothing to switch to (RFC 9113 §8.6).
+                    // HTTP/2 has no protocol upgrade (RFC 9113 §8.6).
                     self.session.reset(streamID, .internalError)
                 } else if head.status < 200 {
                     try self.session.inform(streamID, head)
@@ -371,7 +371,7 @@ final class HTTP2Handler: ChannelInboundHandler, ExchangeMailbox.Consumer {
 
     private func receive(_ head: HTTP2Head, on streamID: HTTP2StreamID, _ server: ServerConnectionContext) {
         guard !head.isOversized else {
-            // Those of a request that is known are its trailers.
+            // On a known stream, the oversized block is the request's trailers.
             guard self.streams[streamID.rawValue] == nil else { return self.session.reset(streamID, .protocolError) }
             return self.refuseOversized(streamID, server)
         }
@@ -435,7 +435,7 @@ final class HTTP2Handler: ChannelInboundHandler, ExchangeMailbox.Consumer {
         if credit > 0 { self.session.consume(streamID, credit) }
         switch self.side {
         case .server: self.session.consume(nil, credit)
-        // One response that nobody reads must not hold up the others, so only streams hold back a client's server.
+        // A client applies flow control only per stream, so that one unread response cannot block the others.
         case .client: self.session.consume(nil, bytes.readableBytes)
         }
     }

@@ -1,10 +1,10 @@
 internal import NIOCore
 
-/// Decides when a connection has been silent for too long. Time is an argument.
+/// Decides when a connection has been silent for too long. The caller passes in the time.
 ///
-/// Three clocks run: until a request's head is here (a slow peer must not hold a connection), while there is no
-/// exchange (an idle one is closed), and, where the protocol has pings, since the peer was last heard (a dead one is
-/// closed). All begin anew when the timer fires late: while this process was stopped or starved it heard nobody.
+/// It has three timeouts: for a request's head (a slow peer must not hold a connection), for an idle connection, and,
+/// if the protocol has pings, for a silent peer (a dead connection is closed). All restart when the timer fires late,
+/// because this process could not hear the peer while it was stopped or starved.
 struct LivenessMachine {
     /// The timeouts; nil where one does not apply.
     struct Limits {

@@ -3,7 +3,7 @@ internal import NIOCore
 /// Runs a `LivenessMachine` on the clock of an event loop. Confined to that loop.
 final class LivenessTimer {
     private let eventLoop: any EventLoop
-    /// Told what the machine decided, even that there is nothing to do.
+    /// The callback for the machine's decisions, including `.none`.
     private let act: (LivenessMachine.Action) -> Void
     private var machine: LivenessMachine
     private var timer: Scheduled<Void>?
@@ -45,7 +45,7 @@ final class LivenessTimer {
         self.firesAt = .now()
     }
 
-    /// A deadline that moved away is noticed when the timer fires, so that activity costs no rescheduling.
+    /// Schedules the timer. A postponed deadline is noticed when the timer fires, so activity costs no rescheduling.
     private func schedule() {
         let deadline = self.machine.deadline
         guard deadline < self.firesAt else { return }
@@ -58,7 +58,7 @@ final class LivenessTimer {
         self.timer = nil
         self.firesAt = .distantFuture
         let action = self.machine.timerFired(now: self.eventLoop.now)
-        // A connection that is being closed may take its time, and its deadline has passed for good.
+        // Closing may take a while, and the passed deadline would fire again and again.
         if case .close = action { self.stop() } else { self.schedule() }
         self.act(action)
     }

@@ -43,8 +43,8 @@ final class UpgradedHandler: ChannelDuplexHandler, ExchangeMailbox.Consumer {
             self.exchange.fail(TransportError(.connectionLost, "upgrade a connection", cause: error))
             return context.close(promise: nil)
         }
-        // The decoder, which is first, leaves last: as it does, it passes on what came after the head. It may be at
-        // work right now and leave only after that, and until then nothing can be written past it.
+        // The decoder comes first and is removed last, when it passes on the bytes after the head. If it is busy now,
+        // its removal is deferred, and until then nothing can be written past it.
         let removals = ([handler] + codecs.reversed()).map { pipeline.removeHandler($0) }
         EventLoopFuture.andAllComplete(removals, on: context.eventLoop).assumeIsolated().whenComplete { _ in
             _ = pipeline.removeHandler(hold)
@@ -117,8 +117,8 @@ final class UpgradedHandler: ChannelDuplexHandler, ExchangeMailbox.Consumer {
         context.flush()
     }
 
-    /// All is sent, and the exchange over. What the peer still sends is read and dropped: unread, it would be answered
-    /// by a reset, which destroys what the peer has not read yet.
+    /// Ends the exchange once all is sent, then reads and drops the peer's remaining input. Unread input would cause a
+    /// TCP reset, which destroys the data that the peer has not read yet.
     private func dropInput() {
         self.end()
         self.uncreditedBytes = 0
@@ -126,7 +126,7 @@ final class UpgradedHandler: ChannelDuplexHandler, ExchangeMailbox.Consumer {
         self.context?.read()
     }
 
-    /// The peer closed: what it sent before counts, what is written from here on fails.
+    /// Handles the peer's close: data already received stays readable, and later writes fail.
     private func end() {
         _ = self.mailbox.close()
         _ = self.exchange.close()
@@ -135,8 +135,9 @@ final class UpgradedHandler: ChannelDuplexHandler, ExchangeMailbox.Consumer {
     }
 }
 
-/// Keeps the end of a connection from a decoder that is about to leave: at the end it drops what it would pass on, all
-/// that a peer said which closed right after its head. Those behind it hear of the end when they are removed.
+/// Hides the connection's close from a decoder that is about to be removed. On a close, the decoder would drop its
+/// leftover bytes: everything sent by a peer that closed right after its head. Later handlers learn of the close when
+/// they are removed.
 private final class EndHold: ChannelInboundHandler, RemovableChannelHandler {
     typealias InboundIn = ByteBuffer
 

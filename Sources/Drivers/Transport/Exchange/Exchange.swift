@@ -1,8 +1,8 @@
 internal import NIOCore
 internal import Synchronization
 
-/// One request and its response, where the task that handles it and the event loop that carries it meet.
-/// State: `Mutex` over two machines; continuations are resumed and the mailbox is woken after the lock is released.
+/// One request and its response, shared by the task that handles it and the event loop that transports it. State:
+/// `Mutex` over two machines; continuations are resumed and the mailbox is woken after the lock is released.
 final class Exchange: Sendable {
     private struct State: ~Copyable {
         var inbound: InboundMachine
@@ -15,7 +15,7 @@ final class Exchange: Sendable {
         /// True if the stall timeout applies: a peer that reads nothing loses the response.
         var limitsStalls = false
 
-        /// The mailbox that is to be woken now, unless it was before the loop looked.
+        /// Returns the mailbox to wake; nil if there is none or the exchange is already posted to it.
         mutating func takeRing() -> ExchangeMailbox? {
             guard !self.isPosted, let mailbox = self.mailbox else { return nil }
             self.isPosted = true
@@ -87,7 +87,7 @@ final class Exchange: Sendable {
         }
     }
 
-    /// The body, if all of it is here and nothing of it was read; whoever takes it has read it.
+    /// Consumes and returns the body if all of it has arrived and none of it was read.
     func takeWholeBody() -> ByteBuffer? {
         self.state.withLock { $0.inbound.takeWhole() }
     }
@@ -97,7 +97,7 @@ final class Exchange: Sendable {
         self.state.withLock { $0.inbound.trailers }
     }
 
-    /// The reader takes no more: what still comes is dropped.
+    /// Drops the rest of the incoming body.
     func discardInbound() {
         self.state.withLock { $0.inbound.discard() }
         self.post()
@@ -208,7 +208,7 @@ final class Exchange: Sendable {
         self.post()
     }
 
-    /// Ends an exchange nobody looks at any more, if it has not ended by itself.
+    /// Cancels an exchange that nobody uses any more, unless it is already complete.
     func abandon(_ error: any Error) {
         let isComplete = self.state.withLock { !$0.inbound.isOpen && $0.outbound.isOver }
         if !isComplete { self.reset(code: Self.cancelCode, error: error) }
@@ -225,7 +225,7 @@ final class Exchange: Sendable {
         previous?.cancel()
     }
 
-    /// Has the response given up when its peer takes nothing of it for too long.
+    /// Enables the stall timeout, which aborts the response if the peer reads none of it for too long.
     func limitStalls() {
         self.state.withLock { $0.limitsStalls = true }
     }
@@ -321,7 +321,7 @@ final class Exchange: Sendable {
         for writer in self.state.withLock({ $0.outbound.sent(bytes) }) { writer.resume() }
     }
 
-    /// A tick of the connection's backlog: ends the response when the peer has taken nothing of it for too many.
+    /// Counts a backlog tick, and aborts the response if the peer has read nothing for too many ticks.
     func tick() {
         let isStalled = self.state.withLock { $0.limitsStalls && $0.outbound.tick() > StallTimeout.ticks }
         guard isStalled else { return }
@@ -329,7 +329,7 @@ final class Exchange: Sendable {
         self.reset(code: Self.stalledCode, error: error)
     }
 
-    /// The exchange is over before its time: readers and writers get `error`, the task is cancelled.
+    /// Aborts the exchange: readers and writers get `error`, and the task is cancelled.
     func fail(_ error: any Error) {
         for writer in self.state.withLock({ $0.outbound.fail(error) }) { writer.resume(throwing: error) }
         self.failInbound(error)
@@ -344,7 +344,7 @@ final class Exchange: Sendable {
         task?.cancel()
     }
 
-    /// The body will not be complete, but the task may still answer.
+    /// Fails the incoming body. The task may still respond.
     func failInbound(_ error: any Error) {
         let (head, chunk) = self.state.withLock { $0.inbound.fail(error) }
         head?.resume(throwing: error)
@@ -353,6 +353,6 @@ final class Exchange: Sendable {
 
     /// CANCEL (RFC 9113 §7).
     private static let cancelCode: UInt32 = 8
-    /// ENHANCE_YOUR_CALM: the peer asks for more than it takes.
+    /// ENHANCE_YOUR_CALM, which is sent to a peer that requests more than it reads.
     static let stalledCode: UInt32 = 11
 }

@@ -40,7 +40,7 @@ final class ExchangeMailbox: Sendable {
         }
     }
 
-    /// Asks for a look at `exchange`. Returns false if the connection is gone.
+    /// Queues `exchange` for processing on the event loop. Returns false if the connection is gone.
     @discardableResult
     func post(_ exchange: Exchange) -> Bool {
         enum Action { case none, schedule, refuse }

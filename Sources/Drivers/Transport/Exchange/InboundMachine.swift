@@ -48,7 +48,7 @@ struct InboundMachine: ~Copyable {
 
     // MARK: Event loop
 
-    /// The response head came.
+    /// Delivers the response head. Returns the waiting reader, if any.
     mutating func receive(head: HTTPResponseHead) -> HeadWaiter? {
         guard let waiter = self.headWaiter else {
             self.head = head
@@ -58,7 +58,7 @@ struct InboundMachine: ~Copyable {
         return waiter
     }
 
-    /// A piece of the body came.
+    /// Delivers a chunk of the body.
     mutating func receive(_ chunk: ByteBuffer) -> Delivery {
         let bytes = chunk.readableBytes
         guard self.isOpen, !self.isDiscarding else {
@@ -76,7 +76,7 @@ struct InboundMachine: ~Copyable {
         return Delivery(waiter: nil, credit: 0)
     }
 
-    /// The body is complete. Returns the reader to be told.
+    /// Marks the body as complete. Returns the reader to resume.
     mutating func receiveEnd(trailers: HTTPHeaders?) -> ChunkWaiter? {
         guard self.isOpen else { return nil }
         guard !self.ignoresEnd else {
@@ -90,7 +90,7 @@ struct InboundMachine: ~Copyable {
         return waiter
     }
 
-    /// Nothing more will come. What was received before is still read: who can go on from there, such as a download,
+    /// Fails the stream. Data received earlier can still be read, so a reader that can resume, such as a download,
     /// loses nothing.
     mutating func fail(_ error: any Error) -> (HeadWaiter?, ChunkWaiter?) {
         guard self.isOpen else { return (nil, nil) }
@@ -156,7 +156,7 @@ struct InboundMachine: ~Copyable {
         self.chunkWaiter = waiter
     }
 
-    /// The request is over, and what comes from here on is no longer HTTP: the stream begins anew.
+    /// Reopens the stream after a protocol upgrade, for the bytes that follow the HTTP request.
     mutating func reopen() {
         switch self.end {
         // The end of the request is on its way and is not the end of the stream.
@@ -166,7 +166,7 @@ struct InboundMachine: ~Copyable {
         }
     }
 
-    /// The reader wants no more: what comes is credited and dropped.
+    /// Discards the body. Later chunks are credited to the peer and dropped.
     mutating func discard() {
         self.isDiscarding = true
         self.chunks.removeAll()

@@ -20,7 +20,7 @@ struct OutboundMachine: ~Copyable {
     private let bytesMax: Int
     private var waiters: [(id: UInt64, bytesMax: Int, waiter: Waiter)] = []
     private var waiterNext: UInt64 = 0
-    /// Since the peer last took something.
+    /// The number of ticks since the peer last read something.
     private var idleTicks = 0
     private(set) var resetCode: UInt32?
 
@@ -67,7 +67,7 @@ struct OutboundMachine: ~Copyable {
         try self.finish(trailers: trailers)
     }
 
-    /// Returns how many bytes may be left unsent before the writer goes on; nil if it need not wait.
+    /// Queues data. Returns the number of unsent bytes at which the writer may go on; nil if it need not wait.
     mutating func write(_ data: ByteBuffer) throws -> Int? {
         switch self.phase {
         case .awaitingHead: throw TransportError(.misuse, "write a body before its head")
@@ -81,7 +81,7 @@ struct OutboundMachine: ~Copyable {
         return self.unsentBytes > self.bytesMax ? self.bytesMax / 2 : nil
     }
 
-    /// Takes data only if nobody would have to wait after it was written by `write`.
+    /// Queues data if the buffer is not over its limit, and returns whether it did.
     mutating func offer(_ data: ByteBuffer) -> Bool {
         guard case .body = self.phase, self.unsentBytes <= self.bytesMax else { return false }
         self.parts.append(.data(data))
@@ -89,7 +89,7 @@ struct OutboundMachine: ~Copyable {
         return true
     }
 
-    /// Names a writer that is about to wait.
+    /// Returns a new ID for a writer that is about to wait.
     mutating func makeWaiterID() -> UInt64 {
         self.waiterNext += 1
         return self.waiterNext
@@ -103,7 +103,7 @@ struct OutboundMachine: ~Copyable {
         return true
     }
 
-    /// Counts a tick; returns for how many the peer has taken nothing of what it is sent.
+    /// Counts a tick and returns the number of ticks in which the peer has read none of the pending data.
     mutating func tick() -> Int {
         self.idleTicks += self.unsentBytes > 0 ? 1 : 0
         return self.idleTicks
@@ -125,7 +125,7 @@ struct OutboundMachine: ~Copyable {
         self.parts.append(.end(trailers: trailers))
     }
 
-    /// Gives the exchange up with an HTTP/2 error code. Returns the writers to be told; nil if it was over already.
+    /// Aborts the exchange with an HTTP/2 error code. Returns the writers to resume; nil if it had already failed.
     mutating func reset(code: UInt32, error: any Error) -> [Waiter]? {
         if case .failed = self.phase { return nil }
         guard self.resetCode == nil else { return nil }
@@ -141,9 +141,9 @@ struct OutboundMachine: ~Copyable {
         return taken[...]
     }
 
-    /// `bytes` have left. Returns the writers that may go on.
+    /// Records that `bytes` were sent. Returns the writers to resume.
     mutating func sent(_ bytes: Int) -> [Waiter] {
-        // Of an exchange that was given up nothing is unsent any more.
+        // An aborted exchange has already reset its count to zero.
         self.unsentBytes = max(0, self.unsentBytes - bytes)
         self.idleTicks = 0
         guard !self.waiters.isEmpty else { return [] }
@@ -153,7 +153,7 @@ struct OutboundMachine: ~Copyable {
         return ready.map(\.waiter)
     }
 
-    /// Nothing can be sent any more. Returns the writers to be told.
+    /// Fails the stream and drops unsent data. Returns the writers to resume.
     mutating func fail(_ error: any Error) -> [Waiter] {
         if case .failed = self.phase { return [] }
         self.phase = .failed(error)

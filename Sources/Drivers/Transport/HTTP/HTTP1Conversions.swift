@@ -19,8 +19,8 @@ extension NIOHTTP1.HTTPHeaders {
 }
 
 extension String {
-    /// A field's name in lower case as HTTP/1.1 has it by custom, and as Go writes it: `Content-Type`. Names are equal
-    /// in any case, but not to every script.
+    /// Capitalizes a lower-case field name as is customary in HTTP/1.1 and in Go: `Content-Type`. Names are
+    /// case-insensitive, but some scripts depend on the case.
     fileprivate func capitalizedFieldName() -> String {
         String(unsafeUninitializedCapacity: self.utf8.count) { buffer in
             var isFirst = true

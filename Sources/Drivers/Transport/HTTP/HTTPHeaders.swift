@@ -50,7 +50,7 @@ package struct HTTPHeaders: Hashable, Sendable {
         self.fields.removeAll { $0.name == unwanted }
     }
 
-    /// Removes every field whose name, in lower case, `isUnwanted` says so of.
+    /// Removes every field for whose lower-case name `isUnwanted` returns true.
     package mutating func removeAll(_ isUnwanted: (String) -> Bool) {
         self.fields.removeAll { isUnwanted($0.name) }
     }

@@ -32,7 +32,7 @@ package struct TransportError: Error, Sendable {
     package var message: String
     /// The HTTP/2 error code a stream or connection was ended with, if it was.
     package var resetCode: UInt32?
-    /// The error below, if any.
+    /// The underlying error, if any.
     package var cause: (any Error)?
 
     /// An error.
@@ -45,7 +45,7 @@ package struct TransportError: Error, Sendable {
 }
 
 extension TransportError: CustomStringConvertible {
-    /// Code, message and cause in one line; the message of why nobody can listen says it all.
+    /// The code, message and cause in one line. For `bindFailed` it is only the message, which is complete.
     package var description: String {
         if self.code == .bindFailed { return self.message }
         return self.cause.map { "\(self.code.rawValue): \(self.message): \($0)" }

@@ -21,8 +21,8 @@ final class ConnectionBacklog {
         self.didTick = didTick
     }
 
-    /// So many bytes are left.
-    /// - Parameter hasSent: whether others have left since the last time.
+    /// Records the number of unsent bytes.
+    /// - Parameter hasSent: whether any bytes were sent since the last update.
     func update(_ bytes: Int, hasSent: Bool) {
         guard bytes != self.bytes || hasSent && bytes > 0 else { return }
         self.bytes = bytes

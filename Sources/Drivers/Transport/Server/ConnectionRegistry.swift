@@ -2,7 +2,7 @@ internal import Logging
 internal import NIOCore
 internal import Synchronization
 
-/// The open connections of a server, and what is written to them and has not left. State: `Mutex`.
+/// The open connections of a server and their unsent bytes. State: `Mutex`.
 final class ConnectionRegistry: Sendable {
     private struct State {
         var channels: [ObjectIdentifier: any Channel] = [:]
@@ -73,10 +73,10 @@ final class ConnectionRegistry: Sendable {
 
     // MARK: Peers that do not read
 
-    /// A connection holds so many bytes that have not left, and may have sent others meanwhile. From any thread.
+    /// Records a connection's unsent bytes, and whether it sent any since the last update. Any thread may call it.
     func update(unsentBytes bytes: Int, on id: ObjectIdentifier, hasSent: Bool) {
         let mustTick = self.state.withLock { state in
-            // Its last word may come when it is closed already.
+            // A connection's last update may arrive after it has closed.
             guard state.channels[id] != nil else { return false }
             let isTooMuch = state.unsent.update(id, bytes: bytes, hasSent: hasSent)
             guard isTooMuch, !state.isTicking else { return false }

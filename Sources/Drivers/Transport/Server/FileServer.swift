@@ -2,7 +2,7 @@ internal import Core
 internal import Linux
 internal import NIOCore
 
-/// Serves the files of a directory: what is not below it, links included, is not found.
+/// Serves the files of a directory. Paths that lead outside of it, even through links, are not found.
 package struct FileServer: Sendable {
     private static let types = [
         "css": "text/css; charset=utf-8", "gif": "image/gif", "htm": "text/html; charset=utf-8",

@@ -1,7 +1,7 @@
 internal import NIOCore
 
-/// Sits where HTTP/1.1 is still bytes. Says that some have come, since a slow head is no event after the decoder, and
-/// when all that was written has left. Confined to its event loop.
+/// A handler in front of the HTTP/1.1 codecs. It reports incoming bytes, because the decoder emits nothing for a
+/// partial head, and detects when all output has been sent. Confined to its event loop.
 final class HTTP1ByteWatch: ChannelInboundHandler, RemovableChannelHandler {
     typealias InboundIn = ByteBuffer
     typealias OutboundOut = ByteBuffer

@@ -4,8 +4,8 @@ internal import NIOHTTP1
 
 /// Carries the exchanges of one HTTP/1.1 connection, one after the other. Confined to its event loop.
 ///
-/// Requests that a client sends before it has the answer to the last wait here, at most one read's worth: reading stops
-/// while an exchange is running and its body is complete or not being read.
+/// Pipelined requests wait here, at most one read's worth: reading stops while an exchange is running and its body is
+/// complete or not being read.
 final class HTTP1ServerHandler: ChannelDuplexHandler, ExchangeMailbox.Consumer {
     typealias InboundIn = HTTPServerRequestPart
     typealias OutboundIn = Never
@@ -21,7 +21,7 @@ final class HTTP1ServerHandler: ChannelDuplexHandler, ExchangeMailbox.Consumer {
         var isAnswered = false
     }
 
-    /// A body leaves in pieces of so many bytes, by which a slow peer is told from one that does not read.
+    /// The size of the pieces in which a body is written, so that a slow peer can be told from one that does not read.
     private static let pieceBytes = 64 * 1024
     /// The duration of the lingering close after a response to a request that was not read to its end.
     private static var linger: TimeAmount { .seconds(2) }
@@ -91,7 +91,7 @@ final class HTTP1ServerHandler: ChannelDuplexHandler, ExchangeMailbox.Consumer {
         // What a peer still sends after its last answer is no request.
         guard !self.isClosing else { return }
         if self.current?.isRequestOver == true, error is HTTPParserError || error is ByteToMessageDecoderError {
-            // The request at hand is none the worse for what follows it.
+            // Malformed bytes after the current request do not affect it.
             self.current?.keepsAlive = false
             return
         }
@@ -102,8 +102,8 @@ final class HTTP1ServerHandler: ChannelDuplexHandler, ExchangeMailbox.Consumer {
         self.refuse(error == .headerOverflow ? .requestHeaderFieldsTooLarge : .badRequest, context)
     }
 
-    /// Answers what is no request, and ends the connection, on which nobody knows where the next one begins: as Go's
-    /// net/http does.
+    /// Responds to a malformed request and closes the connection, as Go's net/http does, because the start of the next
+    /// request is unknown.
     private func refuse(_ status: HTTPResponseStatus, _ context: ChannelHandlerContext) {
         let text = "\(status.code) \(status.reasonPhrase)"
         let headers: NIOHTTP1.HTTPHeaders = [
@@ -154,7 +154,7 @@ final class HTTP1ServerHandler: ChannelDuplexHandler, ExchangeMailbox.Consumer {
 
     private var mayRead: Bool {
         guard let current = self.current else { return true }
-        // While the answer is being made one read stays open all the same: only so is a vanished client noticed.
+        // One read stays pending while the response is prepared: it is the only way to notice a vanished client.
         return self.waiting.isEmpty && self.uncreditedBytes < self.server.limits.streamWindowBytes
             && !(current.isRequestOver && current.upgrade != nil)
     }
@@ -281,7 +281,7 @@ final class HTTP1ServerHandler: ChannelDuplexHandler, ExchangeMailbox.Consumer {
             let promise = context.eventLoop.makePromise(of: Void.self)
             promise.futureResult.assumeIsolated().whenSuccess { self.finish(exchange) }
             context.write(self.wrapOutboundOut(.end(trailers.map(NIOHTTP1.HTTPHeaders.init))), promise: promise)
-            // From here on it is up to the peer, which has as long as between two requests.
+            // The peer now has the idle timeout to read the rest.
             self.liveness?.exchangesChanged(count: 0)
         }
     }
@@ -300,7 +300,7 @@ final class HTTP1ServerHandler: ChannelDuplexHandler, ExchangeMailbox.Consumer {
         self.unsentBytes -= bytes
         self.hasSent = true
         exchange.sent(bytes)
-        // What leaves at once is never told.
+        // Bytes that are sent during the flush never count as backlog.
         if !self.isFlushing { self.updateBacklog() }
     }
 
@@ -358,7 +358,8 @@ final class HTTP1ServerHandler: ChannelDuplexHandler, ExchangeMailbox.Consumer {
         !current.keepsAlive || !current.isRequestOver || self.isDraining
     }
 
-    /// Goes on when a response has left: a client that asks again and again and reads nothing waits for itself.
+    /// Moves to the next request once a response is sent, so a client that pipelines without reading blocks only
+    /// itself.
     private func finish(_ exchange: Exchange) {
         guard let current = self.current, current.exchange === exchange else { return }
         _ = exchange.close()

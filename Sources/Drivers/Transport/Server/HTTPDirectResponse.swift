@@ -1,7 +1,7 @@
 package import NIOCore
 
-/// The response to a request that is answered without a task: whole, in one step, from any thread. Letting go of it
-/// without an answer answers 500.
+/// The response to a request that is served without a task. It is sent in one step, from any thread. Releasing it
+/// without responding sends status 500.
 package final class HTTPDirectResponse: Sendable {
     private let exchange: Exchange
     private let dispatcher: RequestDispatcher
@@ -21,17 +21,17 @@ package final class HTTPDirectResponse: Sendable {
         try self.exchange.send(response: HTTPResponseHead(status: status, headers: headers))
     }
 
-    /// Sends a piece of the body; suspends while the peer is behind.
+    /// Sends a piece of the body. Suspends on backpressure.
     package func write(_ bytes: ByteBuffer) async throws {
         try await self.exchange.write(bytes)
     }
 
-    /// Ends what was begun.
+    /// Ends a response that was started with `begin`.
     package func end(trailers: HTTPHeaders? = nil) throws {
         try self.exchange.finish(trailers: trailers)
     }
 
-    /// Answers. Does nothing when the peer is gone; nobody is left to be told.
+    /// Sends the whole response. Does nothing if the peer is gone.
     package func respond(
         status: Int,
         headers: HTTPHeaders = [:],

@@ -10,8 +10,8 @@ package protocol HTTPHandler: Sendable {
     /// request to `handle`.
     func directAnswer(to request: HTTPServerRequest) -> HTTPDirectAnswer?
 
-    /// The priority of the task that answers; nil, the default, for the usual one. Tasks of one priority have threads
-    /// of their own: those of a higher one never wait for the others.
+    /// The priority of the handler's task; nil, the default, for the usual one. Each priority has its own threads, so
+    /// tasks of a higher priority never wait for the others.
     func priority(of request: HTTPServerRequest) -> TaskPriority?
 }
 
@@ -23,6 +23,6 @@ extension HTTPHandler {
     /// Nothing is answered directly.
     package func directAnswer(to request: HTTPServerRequest) -> HTTPDirectAnswer? { nil }
 
-    /// Every request is as urgent as another.
+    /// Gives every request the default priority.
     package func priority(of request: HTTPServerRequest) -> TaskPriority? { nil }
 }

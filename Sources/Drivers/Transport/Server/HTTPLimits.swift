@@ -1,22 +1,22 @@
-/// The bounds a server puts on its peers. Every one has an answer: a status, a reset or a closed connection.
+/// The limits that a server puts on its peers. Exceeding one results in a status, a reset or a closed connection.
 package struct HTTPLimits: Sendable {
     /// The limit on open connections, which all servers of a process share.
     package var connectionGate = ConnectionGate.shared
-    /// Streams at a time on one HTTP/2 connection; more are refused.
+    /// The maximum number of concurrent streams on one HTTP/2 connection; more are refused.
     package var concurrentStreamsMax = 1_000
-    /// Bytes of one request head; more is answered 431. As Go's `DefaultMaxHeaderBytes`, which Kubernetes keeps.
+    /// The maximum size of a request head; a larger one gets 431. It is Go's `DefaultMaxHeaderBytes`, as in Kubernetes.
     package var headerBytesMax = 1024 * 1024
     /// HTTP/2 flow-control window of one stream.
     package var streamWindowBytes = 1024 * 1024
     /// HTTP/2 flow-control window of a connection.
     package var connectionWindowBytes = 8 * 1024 * 1024
-    /// Bytes a handler may have written that the peer has not taken before `write` suspends.
+    /// The number of unsent bytes of one response above which `write` suspends.
     package var writeBufferBytesMax = 256 * 1024
     /// The stall timeout: a peer that reads nothing of a response for this long loses it, if the handler opts in.
     package var stallTimeout = Duration.seconds(30)
-    /// Bytes written to one connection that its peer has not taken: beyond them it is dropped, unless its peer reads.
+    /// The limit on one connection's unsent bytes. Above it, the connection is dropped unless its peer is reading.
     package var connectionUnsentBytesMax = 32 * 1024 * 1024
-    /// The same for all connections together: those are dropped first whose peers have taken nothing for longest.
+    /// The limit on the unsent bytes of all connections. Those whose peers have been stalled longest are dropped first.
     package var unsentBytesMax = 128 * 1024 * 1024
     /// The timeout after which a peer that reads nothing counts as stalled, once too much data is unsent.
     package var unsentTimeout = Duration.seconds(5)

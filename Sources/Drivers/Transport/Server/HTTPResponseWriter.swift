@@ -3,7 +3,7 @@ package import NIOCore
 /// Sends one response: head, any number of writes, end. Bytes go out in order; a write suspends while the peer is more
 /// than the server's write buffer behind. Every function throws `TransportError` once the peer is gone.
 package final class HTTPResponseWriter: Sendable {
-    /// As in Go's net/http, whose handlers return when no more than that is left.
+    /// The buffer size of Go's net/http, whose handlers return when at most this many bytes are unsent.
     private static let lastBufferBytes = 4096
 
     private let exchange: Exchange
@@ -44,18 +44,18 @@ package final class HTTPResponseWriter: Sendable {
         try self.exchange.send(response: head, body: body, trailers: trailers)
     }
 
-    /// Suspends until the peer has taken the response, but for what a server's last buffer holds.
+    /// Suspends until at most `lastBufferBytes` of the response are unsent.
     package func waitUntilTaken() async throws {
         try await self.exchange.wait(untilUnsent: Self.lastBufferBytes)
     }
 
-    /// Breaks the response off when its peer takes nothing of it for the server's `stallTimeout`. To be called for all
-    /// but what a person may read at leisure.
+    /// Aborts the response if the peer reads none of it for the server's `stallTimeout`. Call it for every response
+    /// except those that a person may read at leisure.
     package func limitStalls() {
         self.exchange.limitStalls()
     }
 
-    /// Breaks the response off: HTTP/2 resets the stream, HTTP/1.1 closes the connection.
+    /// Aborts the response: HTTP/2 resets the stream, HTTP/1.1 closes the connection.
     package func reset() {
         self.exchange.reset(code: 2, error: TransportError(.streamReset, "response aborted by its handler"))
     }

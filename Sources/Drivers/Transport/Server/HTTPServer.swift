@@ -18,7 +18,7 @@ package final class HTTPServer: Sendable {
         self.core = try HTTPServerCore(addresses: addresses, tls: tls, limits: limits, logger: logger, handler: handler)
     }
 
-    /// Starts listening, if that has not happened yet. Connections are accepted from here on; returns where.
+    /// Starts listening and accepting connections, if that has not happened yet. Returns the bound addresses.
     @discardableResult
     package func bind() async throws -> [HTTPEndpoint] {
         try await self.core.bind()

@@ -19,7 +19,7 @@ final class HTTPServerCore: Sendable {
     private let limits: HTTPLimits
     private let logger: Logger
     private let isSecure: Bool
-    /// Client certificates are handed on, whoever issued them.
+    /// True if client certificates are passed to the handler without verifying their issuer.
     private let acceptsUnverifiedClients: Bool
     private let dispatcher: RequestDispatcher
     private let connections: ConnectionRegistry
@@ -159,14 +159,14 @@ final class HTTPServerCore: Sendable {
         }
     }
 
-    /// Ends a listener whose file somebody removed: nobody finds it any more, and only a new one helps.
+    /// Closes a Unix socket listener once its file is removed: clients can no longer reach it, so a new one is needed.
     private func closeWithoutFile(_ channel: any Channel, at path: String) async {
         while (try? await CoalescingClock.system.tick(every: self.limits.socketFileInterval)) != nil {
             if !Files.exists(path) { channel.close(promise: nil) }
         }
     }
 
-    /// Lets what is in flight end, within `limits.drainTimeout`.
+    /// Stops listening and lets in-flight requests finish, within `limits.drainTimeout`.
     private func shutDown() async {
         await self.closeListeners()
         let channels = self.connections.drain()

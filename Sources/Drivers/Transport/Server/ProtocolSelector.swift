@@ -73,7 +73,7 @@ final class ProtocolSelector: ChannelInboundHandler, RemovableChannelHandler {
     }
 
     func errorCaught(context: ChannelHandlerContext, error: any Error) {
-        // A peer that fails its handshake, or a probe that is none; nothing is lost.
+        // A failed handshake, or a probe that never attempts one, is harmless.
         self.server.logger.trace("connection failed before its first request", metadata: ["error": "\(error)"])
         context.close(promise: nil)
     }
@@ -98,7 +98,7 @@ final class ProtocolSelector: ChannelInboundHandler, RemovableChannelHandler {
     private func addHTTP2(_ context: ChannelHandlerContext) throws {
         let limits = self.server.limits
         var configuration = HTTP2Configuration()
-        // Whoever may open a unix socket of ours is trusted.
+        // Any peer that may open one of our Unix sockets is trusted.
         configuration.isLenient = self.server.peer.remoteAddress == nil
         configuration.acceptsAnyAuthority = !configuration.isLenient && limits.acceptsAnyAuthority
         if self.server.isSecure { configuration.ownBufferBytesMin = HTTP2Configuration.tlsRecordBytes }

@@ -1,14 +1,14 @@
 /// Accounts for the unsent bytes of a server's connections and decides which to drop, so that memory stays bounded with
 /// slow readers. Time is a tick count.
 ///
-/// Nobody is dropped who takes something now and then: a slow reader makes its own handlers wait, and no others.
+/// A peer that reads now and then is never dropped: a slow reader delays only its own handlers.
 struct UnsentLedger {
     typealias ID = ObjectIdentifier
 
     /// The limits on unsent bytes.
     struct Limits {
         var connectionBytesMax: Int
-        /// Of all connections together.
+        /// The limit for all connections together.
         var bytesMax: Int
     }
 
@@ -16,7 +16,7 @@ struct UnsentLedger {
         var bytes = 0
         /// The update count at which the peer last read, or first had data pending.
         var takenAt: UInt64
-        /// For how many ticks it has taken nothing while there was too much.
+        /// The number of ticks in which the peer read nothing while a limit was exceeded.
         var idleTicks = 0
     }
 
@@ -29,9 +29,9 @@ struct UnsentLedger {
         self.limits = limits
     }
 
-    /// A connection holds so many bytes now.
-    /// - Parameter hasSent: whether its peer has taken others since the last time.
-    /// - Returns: whether there is too much: then `tick` is to be called until it says that there is not.
+    /// Records a connection's unsent bytes.
+    /// - Parameter hasSent: whether its peer has read any since the last update.
+    /// - Returns: whether a limit is exceeded. If so, call `tick` until it reports otherwise.
     @discardableResult
     mutating func update(_ id: ID, bytes: Int, hasSent: Bool) -> Bool {
         self.updates += 1
@@ -44,8 +44,8 @@ struct UnsentLedger {
     }
 
     /// Counts a tick.
-    /// - Returns: the connections to drop, those first whose peers have taken nothing for longest, which are forgotten,
-    ///   and whether there is still too much.
+    /// - Returns: the connections to drop, longest stalled first, which the ledger forgets; and whether a limit is
+    ///   still exceeded.
     mutating func tick() -> (dropped: [ID], isTooMuch: Bool) {
         var (dropped, isTooMuch, left) = ([ID](), false, self.bytes)
         for (id, account) in self.accounts.sorted(by: { $0.value.takenAt < $1.value.takenAt }) {

@@ -1,16 +1,16 @@
 package import NIOCore
 
-/// A connection that carries bytes both ways: what is left of HTTP after an upgrade, or something that runs on it.
+/// A bidirectional byte stream: an upgraded HTTP connection, or a tunnel inside one.
 package protocol ByteConnection: Sendable {
     /// The next bytes; nil when the peer sends no more. One task reads.
     func read() async throws -> ByteBuffer?
-    /// Sends bytes; waits while the peer is behind.
+    /// Sends bytes. Suspends on backpressure.
     func write(_ bytes: ByteBuffer) async throws
     /// Sends what is left and closes the connection.
     func finish() async
 }
 
-/// Copies between two connections until both are closed. The end of one is the end of the other.
+/// Copies bytes between two connections until both are closed. When one ends, the other is closed too.
 package func relay(_ left: any ByteConnection, _ right: any ByteConnection) async {
     await withTaskGroup(of: Void.self) { group in
         group.addTask { await copy(left, right) }
@@ -20,8 +20,8 @@ package func relay(_ left: any ByteConnection, _ right: any ByteConnection) asyn
 
 private func copy(_ source: any ByteConnection, _ sink: any ByteConnection) async {
     while let bytes = try? await source.read() {
-        // A peer that takes no more may have said its last word, such as an exit status. The other direction passes
-        // that on, and ends both.
+        // Ignore write errors: the peer may have sent final data, such as an exit status. The other direction forwards
+        // that and closes both connections.
         try? await sink.write(bytes)
     }
     await sink.finish()

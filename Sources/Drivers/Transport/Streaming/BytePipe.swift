@@ -1,8 +1,7 @@
 package import NIOCore
 internal import Synchronization
 
-/// Bytes on their way from one task to another, a bounded amount of them. One task reads.
-/// State: `Mutex`; who waits is resumed after its release.
+/// A bounded byte queue between tasks. One task reads. State: `Mutex`; waiters are resumed after the lock is released.
 package final class BytePipe: Sendable {
     private struct State {
         var chunks = CircularBuffer<ByteBuffer>()
@@ -32,7 +31,7 @@ package final class BytePipe: Sendable {
         self.bytesMax = bytesMax
     }
 
-    /// Adds bytes and waits while there are too many. What nobody will read any more is dropped.
+    /// Adds bytes and waits while the pipe is over its limit. After `cancel()` or `finish()`, the bytes are dropped.
     package func write(_ bytes: ByteBuffer) async {
         self.append(bytes)
         await self.drained()
@@ -73,7 +72,7 @@ package final class BytePipe: Sendable {
         }
     }
 
-    /// The last bytes were written.
+    /// Marks the end of the bytes.
     package func finish() {
         let reader = self.state.withLock { state in
             state.isFinished = true
@@ -83,7 +82,7 @@ package final class BytePipe: Sendable {
         reader?.resume(returning: nil)
     }
 
-    /// The reader wants no more.
+    /// Drops the unread bytes and resumes the writers. The reader calls it when it wants no more.
     package func cancel() {
         let writers = self.state.withLock { state in
             state.isCancelled = true

@@ -2,8 +2,8 @@ internal import NIOCore
 package import Streams
 internal import Synchronization
 
-/// A SPDY/3.1 session over a connection. State: `Mutex`; what it has to say is queued under the lock, so that header
-/// blocks go out in the order in which they were compressed.
+/// A SPDY/3.1 session over a connection. State: `Mutex`; output is queued under the lock, so that header blocks go out
+/// in the order in which they were compressed.
 package final class SPDYConnection: Sendable {
     private struct State: ~Copyable {
         var session: SPDYSession
@@ -59,7 +59,7 @@ package final class SPDYConnection: Sendable {
         return stream
     }
 
-    /// Says that it is over and closes the connection once everything is sent.
+    /// Sends GOAWAY and closes the connection once everything is sent.
     package func close() {
         self.state.withLock { state in
             guard !state.isOver else { return }
@@ -90,7 +90,7 @@ package final class SPDYConnection: Sendable {
         await self.outbound.drained()
     }
 
-    /// Queues what the session has to say; false: nothing.
+    /// Queues the session's pending output. Returns false if there is none.
     @discardableResult
     private func queue(_ state: inout State) -> Bool {
         guard let output = state.session.takeOutput() else { return false }
@@ -105,8 +105,8 @@ package final class SPDYConnection: Sendable {
             while let bytes = try await self.connection.read() {
                 let (events, hasAnswers) = try self.receive(bytes)
                 for event in events { await self.handle(event) }
-                // Answers to pings and the like wait for a peer that does not read, and so does this. Data does not:
-                // a peer may well send for long before it reads.
+                // Replies to control frames, such as pings, apply backpressure to reading. Data does not, because a
+                // peer may send for a long time before it reads.
                 if hasAnswers { await self.outbound.drained() }
             }
         } catch {
@@ -154,7 +154,7 @@ package final class SPDYConnection: Sendable {
         self.state.withLock { $0.streams.removeValue(forKey: id) }?.input.finish()
     }
 
-    /// Nothing more comes: all who read learn it, and what is queued goes out.
+    /// Ends the input of all streams, and lets the queued output go out.
     private func end() {
         let streams = self.state.withLock { state in
             state.isOver = true

@@ -3,7 +3,7 @@ package import Streams
 
 /// One stream of a SPDY connection.
 package final class SPDYStream: Sendable {
-    /// Its number.
+    /// The stream ID.
     package let id: UInt32
     /// The headers with which the stream was opened.
     package let headers: SPDYHeaders
@@ -17,17 +17,17 @@ package final class SPDYStream: Sendable {
         self.connection = connection
     }
 
-    /// Sends bytes; waits while the peer is behind.
+    /// Sends bytes. Suspends on backpressure.
     package func write(_ bytes: ByteBuffer) async throws {
         try await self.connection.send(self.id, bytes, ends: false)
     }
 
-    /// This side sends no more on it.
+    /// Closes the stream's sending side.
     package func finish() async {
         try? await self.connection.send(self.id, ByteBuffer(), ends: true)
     }
 
-    /// Gives it up in both directions.
+    /// Aborts the stream in both directions.
     package func reset() async {
         await self.connection.cancel(self.id)
     }

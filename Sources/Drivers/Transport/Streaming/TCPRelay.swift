@@ -6,7 +6,7 @@ internal import Synchronization
 /// A TCP proxy: passes each connection on to the first of several servers that accepts it. TLS stays end to end.
 ///
 /// The relay cannot see who a client is. For the `ConnectionGate`, a connection is anonymous until the server has sent
-/// something on it; from then on it is the server that closes the connections of strangers.
+/// something on it; from then on the server must close unauthenticated connections.
 ///
 /// State: `Mutex`; a connection and its counterpart share an event loop.
 package final class TCPRelay: Sendable {
@@ -49,7 +49,7 @@ package final class TCPRelay: Sendable {
     /// The servers to which connections are open.
     package var connected: Set<Target> { self.upstreams.withLock { Set($0.values.map(\.target)) } }
 
-    /// Closes the connections to a server, so that their clients come again.
+    /// Closes the connections to a server, so that their clients reconnect.
     package func disconnect(from target: Target) {
         for upstream in self.upstreams.withLock(\.values) where upstream.target == target {
             upstream.channel.close(promise: nil)
@@ -143,7 +143,7 @@ extension TCPRelay {
             try? self.far.syncOptions?.setOption(.autoRead, value: context.channel.isWritable)
         }
 
-        /// A peer that has sent everything may still wait for the answer.
+        /// Forwards a half-close, because a peer that has sent everything may still wait for the answer.
         func userInboundEventTriggered(context: ChannelHandlerContext, event: Any) {
             guard event as? ChannelEvent == .inputClosed else { return }
             let far = self.far

@@ -1,6 +1,6 @@
 internal import NIOCore
 
-/// Passes a request on to another server, whatever it becomes: an upgraded connection, or a body both ways.
+/// A reverse proxy for one request. It streams bodies both ways and relays upgraded connections.
 package enum UpgradeProxy {
     /// Fields that concern one connection only (RFC 9110 §7.6.1), and those that the next server sets for itself.
     private static let dropped: Set<String> = [
@@ -10,14 +10,14 @@ package enum UpgradeProxy {
 
     /// Changes the head of the answer before it goes out.
     package typealias Editor = @Sendable (inout HTTPResponseHead) -> Void
-    /// Chooses, by the head of an answer, what its body goes through; nil for a body that passes as it is.
+    /// Chooses a filter for a response's body from its head; nil leaves the body unchanged.
     package typealias FilterChoice = @Sendable (HTTPResponseHead) -> (any BodyFilter)?
     /// Changes the fields of the request before they go out.
     package typealias Preparation = (inout HTTPHeaders) -> Void
 
-    /// Sends `head`, with the request's own fields, to a client's server and its answer back. A body is streamed.
-    /// Throws only before anything was answered.
-    /// - Returns: the status that was answered.
+    /// Forwards the request through `client` with this method and path, and sends the response back. Bodies are
+    /// streamed. Throws only before anything was answered.
+    /// - Returns: the response's status.
     @discardableResult
     package static func forward(
         _ request: HTTPServerRequest,

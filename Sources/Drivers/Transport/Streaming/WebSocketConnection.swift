@@ -2,8 +2,8 @@ package import NIOCore
 package import Streams
 internal import Synchronization
 
-/// A WebSocket connection: hands out what is in messages, answers pings and the closing handshake by itself.
-/// State: `Mutex`; one task reads.
+/// A WebSocket connection that delivers message payloads and handles pings and the closing handshake itself. State:
+/// `Mutex`; one task reads.
 package final class WebSocketConnection: Sendable {
     /// A piece of a message.
     package struct Piece: Sendable {
@@ -35,7 +35,8 @@ package final class WebSocketConnection: Sendable {
     /// The masking key for the next frame; nil on a server.
     package var mask: UInt32? { self.isClient ? UInt32.random(in: 0...UInt32.max) : nil }
 
-    /// The next piece of a message; nil when the peer has closed. Throws what the peer did wrong, after telling it.
+    /// Returns the next piece of a message; nil when the peer has closed. A protocol error is sent to the peer and
+    /// thrown.
     package func next() async throws -> Piece? {
         while true {
             while let event = self.state.withLock({ $0.events.popFirst() }) {
@@ -81,7 +82,7 @@ package final class WebSocketConnection: Sendable {
         try await self.send(WebSocketFrame.encode(.binary, message, mask: self.mask))
     }
 
-    /// Says that nothing more comes, once, and closes.
+    /// Sends a close frame and closes the connection. Later calls do nothing.
     package func close(_ code: WebSocketError.Code = .normal) async {
         let isFirst = self.state.withLock { state in
             defer { state.isClosed = true }

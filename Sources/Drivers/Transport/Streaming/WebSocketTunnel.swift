@@ -1,6 +1,6 @@
 package import NIOCore
 
-/// Bytes inside the messages of a WebSocket connection, whose bounds mean nothing: SPDY is tunnelled so (KEP-4006).
+/// A byte stream over WebSocket messages, ignoring their boundaries. It is used to tunnel SPDY (KEP-4006).
 package struct WebSocketTunnel: ByteConnection {
     private let socket: WebSocketConnection
 

@@ -1,7 +1,7 @@
 internal import Synchronization
 
-/// A certificate with its key that is renewed while servers and clients use it: new connections show the newest, open
-/// ones go on to their end. State: `Mutex`.
+/// A certificate and key that can be rotated while servers and clients use them. New connections present the newest
+/// certificate; open ones are not affected. State: `Mutex`.
 package final class RenewableCertificate: Sendable {
     private struct State {
         var chainPEM: String
@@ -18,16 +18,16 @@ package final class RenewableCertificate: Sendable {
         self.state = Mutex(State(chainPEM: chainPEM, privateKeyPEM: privateKeyPEM))
     }
 
-    /// The certificate chain that is shown now, and its key; PEM.
+    /// The current certificate chain and its key, as PEM text.
     package var current: (chainPEM: String, privateKeyPEM: String) {
         self.state.withLock { ($0.chainPEM, $0.privateKeyPEM) }
     }
 
-    /// Tells one certificate from the next.
+    /// A counter that increases with each renewal.
     var version: Int { self.renewals.load(ordering: .acquiring) }
 
-    /// Shows another certificate from now on; the same again changes nothing.
-    /// - Throws: `TransportError.badCredentials` when it cannot be read or the key is not its own; the old one stays.
+    /// Replaces the certificate. Does nothing if it is unchanged.
+    /// - Throws: `TransportError.badCredentials` if it cannot be read or the key does not match; the old one stays.
     package func renew(chainPEM: String, privateKeyPEM: String) throws {
         guard self.current != (chainPEM, privateKeyPEM) else { return }
         _ = try TLSServerConfiguration(certificateChainPEM: chainPEM, privateKeyPEM: privateKeyPEM).makeContext()
@@ -37,7 +37,7 @@ package final class RenewableCertificate: Sendable {
 }
 
 extension RenewableCertificate: Hashable {
-    /// Two that show the same are still renewed apart.
+    /// Compares by identity, because two instances with the same certificate are renewed independently.
     package static func == (left: RenewableCertificate, right: RenewableCertificate) -> Bool { left === right }
 
     package func hash(into hasher: inout Hasher) { hasher.combine(ObjectIdentifier(self)) }

@@ -12,20 +12,20 @@ final class RenewableContext: Sendable {
     private let make: @Sendable () throws -> NIOSSLContext
     private let state: Mutex<State>
 
-    /// - Parameter certificate: nil for one that stays as it is.
+    /// - Parameter certificate: nil if the certificate is never renewed.
     init(_ certificate: RenewableCertificate?, make: @escaping @Sendable () throws -> NIOSSLContext) throws {
         self.certificate = certificate
         self.make = make
         self.state = Mutex(State(context: try make(), version: certificate?.version ?? 0))
     }
 
-    /// Of the certificate that new connections show.
+    /// The version of the certificate that new connections present.
     var version: Int { self.certificate?.version ?? 0 }
 
     var current: NIOSSLContext {
         let version = self.version
         return self.state.withLock { state in
-            // What a renewal brings has been checked by then; without a new context the old one goes on.
+            // A renewed certificate was already validated. If the new context still fails, keep the old one.
             if state.version != version, let context = try? self.make() {
                 state = State(context: context, version: version)
             }

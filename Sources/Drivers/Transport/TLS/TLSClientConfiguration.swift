@@ -1,14 +1,14 @@
 /// A client's TLS configuration: trusted CAs and client certificate.
 package struct TLSClientConfiguration: Sendable {
-    /// The authorities that may have issued the server's certificate.
+    /// The CAs that may have issued the server's certificate.
     package enum Trust: Sendable {
-        /// Those of the operating system.
+        /// The operating system's CAs.
         case system
-        /// Those of the operating system, and these, PEM.
+        /// The operating system's CAs and those in a PEM bundle.
         case systemAnd(pem: String)
-        /// Exactly these, PEM.
+        /// Only the CAs in a PEM bundle.
         case authorities(pem: String)
-        /// Anyone: the operator asked for it (`insecure-skip-tls-verify`).
+        /// No verification, at the operator's request (`insecure-skip-tls-verify`).
         case anyone
     }
 
@@ -18,7 +18,7 @@ package struct TLSClientConfiguration: Sendable {
     package var certificateChainPEM: String?
     /// The key of that certificate, PEM.
     package var privateKeyPEM: String?
-    /// A certificate that is renewed while the client lives; goes before the other.
+    /// A certificate that is renewed while the client lives. It takes precedence over `certificateChainPEM`.
     package var certificate: RenewableCertificate?
     /// The name the server's certificate must bear, if it is not the endpoint's host.
     package var serverName: String?

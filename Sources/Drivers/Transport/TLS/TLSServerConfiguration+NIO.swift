@@ -23,7 +23,7 @@ extension TLSServerConfiguration {
                 configuration.trustRoots = .certificates(try NIOSSLCertificate.fromPEMBytes(Array(clientCAPEM.utf8)))
                 configuration.sendCANameList = true
             } else if self.clientCertificates != .none {
-                // Without an authority nobody can be verified; the system's are not meant to vouch for clients.
+                // Without a client CA no client can be verified; the system's CAs are not meant for clients.
                 configuration.trustRoots = .certificates([])
             }
             return try NIOSSLContext(configuration: configuration)

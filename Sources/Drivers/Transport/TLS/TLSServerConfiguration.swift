@@ -1,15 +1,15 @@
-/// A server's certificate and what it asks of its clients'. Handed over again to `HTTPServer.reload(tls:)` when the
-/// files behind it change.
+/// A server's certificate and client certificate policy. Pass a new one to `HTTPServer.reload(tls:)` when the
+/// underlying files change.
 package struct TLSServerConfiguration: Sendable {
     /// The client certificate policy: required, optional or not requested.
     package enum ClientCertificates: Hashable, Sendable {
-        /// Not asked for.
+        /// No client certificate is requested.
         case none
-        /// Asked for, and handed on without a look at who issued it: whoever reads it must verify that.
+        /// A client certificate is requested but not verified: the handler must verify its issuer.
         case unverified
-        /// Asked for; verified if shown.
+        /// A client certificate is requested, and verified if it is presented.
         case optional
-        /// No connection without one.
+        /// A valid client certificate is required.
         case required
     }
 
@@ -17,13 +17,13 @@ package struct TLSServerConfiguration: Sendable {
     package var certificateChainPEM: String
     /// The leaf's private key, PEM.
     package var privateKeyPEM: String
-    /// A certificate that is renewed while the server runs; goes before the other.
+    /// A certificate that is renewed while the server runs. It takes precedence over `certificateChainPEM`.
     package var certificate: RenewableCertificate?
-    /// The authorities whose client certificates are accepted, PEM.
+    /// The client CA bundle, as PEM text.
     package var clientCAPEM: String?
     /// The client certificate policy.
     package var clientCertificates: ClientCertificates
-    /// Also accept TLS 1.2, for clients that know no better.
+    /// True to accept TLS 1.2 as well, for clients without TLS 1.3.
     package var allowsTLS12 = false
 
     /// A configuration.

@@ -5,15 +5,15 @@ extension TransportError {
     package enum HandshakeProblem: Sendable {
         /// The server answers in plain text.
         case plainText
-        /// Its certificate is of no trusted authority, has lapsed, or is for another name.
+        /// The server's certificate is from an untrusted CA, has expired, or is for another name.
         case untrustedCertificate
     }
 
-    /// Nil for every other failure.
+    /// The cause of a failed TLS handshake, if it is a known one; otherwise nil.
     package var handshakeProblem: HandshakeProblem? {
         if self.cause as? NIOSSLExtraError == .failedToValidateHostname { return .untrustedCertificate }
         guard case .handshakeFailed(.sslError(let stack))? = self.cause as? NIOSSLError else { return nil }
-        // BoringSSL's reasons have names only in its texts.
+        // BoringSSL exposes the names of its reasons only in its error texts.
         let text = stack.map(\.description).joined(separator: " ")
         if text.contains("CERTIFICATE_VERIFY_FAILED") { return .untrustedCertificate }
         return text.contains("WRONG_VERSION_NUMBER") ? .plainText : nil

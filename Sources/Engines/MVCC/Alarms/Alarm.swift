@@ -1,13 +1,13 @@
-/// Something wrong with a member that all members are to know of: replicated state, until somebody says it is over.
+/// A problem with one member that all members must know about. It stays in the replicated state until it is cleared.
 package struct Alarm: Hashable, Comparable, Sendable {
     /// The alarm type; the raw values are etcd's.
     package enum Kind: UInt8, CaseIterable, Sendable {
-        /// The member's state is as large as it may be.
+        /// The member's state has reached its size limit.
         case noSpace = 1
         /// The member's state differs from the others'.
         case corrupt = 2
 
-        /// etcd's name for it.
+        /// etcd's name for the alarm type.
         package var name: String {
             switch self {
             case .noSpace: "NOSPACE"
@@ -18,7 +18,7 @@ package struct Alarm: Hashable, Comparable, Sendable {
 
     /// The alarm type.
     package var kind: Kind
-    /// The member with which it is.
+    /// The ID of the affected member.
     package var member: UInt64
 
     /// An alarm of a member.
@@ -33,6 +33,6 @@ package struct Alarm: Hashable, Comparable, Sendable {
 }
 
 extension Alarm: CustomStringConvertible {
-    /// As etcd prints it, with its last space.
+    /// The alarm as etcd prints it, including the trailing space.
     package var description: String { "memberID:\(self.member) alarm:\(self.kind.name) " }
 }

@@ -2,10 +2,10 @@
 package struct AlarmBook: Hashable, Sendable {
     private var alarms: Set<Alarm> = []
 
-    /// A book without alarms.
+    /// Creates an empty set of alarms.
     package init() {}
 
-    /// All of them, in order.
+    /// All active alarms, sorted.
     package var all: [Alarm] { self.alarms.sorted() }
 
     /// True if the alarm is active.
@@ -14,7 +14,8 @@ package struct AlarmBook: Hashable, Sendable {
     /// True if any member has an alarm of this type.
     package func contains(_ kind: Alarm.Kind) -> Bool { self.alarms.contains { $0.kind == kind } }
 
-    /// Changes the book; returns the alarms that it named, in order: those raised now or before, or those that ended.
+    /// Applies a change and returns the affected alarms, sorted: the one raised (even if it was already active), or
+    /// those cleared.
     package mutating func apply(_ change: AlarmChange) -> [Alarm] {
         if change.isActivation {
             guard let kind = change.kind else { return [] }
@@ -42,7 +43,7 @@ package struct AlarmBook: Hashable, Sendable {
 
     // MARK: Stored form
 
-    /// Each alarm's kind, 1 byte, and member, 8 bytes, big-endian.
+    /// Returns the stored form: for each alarm, the kind (1 byte) and the member ID (8 bytes, big-endian).
     package func encoded() -> [UInt8] {
         var bytes: [UInt8] = []
         for alarm in self.all {

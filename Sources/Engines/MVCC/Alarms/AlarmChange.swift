@@ -1,18 +1,18 @@
-/// Raises an alarm, or says that some are over.
+/// A request to raise an alarm or to clear alarms.
 package struct AlarmChange: Hashable, Sendable {
     /// True to activate the alarm, false to clear it.
     package var isActivation: Bool
-    /// Of which member; 0: of all that have one.
+    /// The member ID. When alarms are cleared, 0 means all members.
     package var member: UInt64
-    /// Of what kind; nil: of all kinds.
+    /// The alarm type. When alarms are cleared, nil means all types.
     package var kind: Alarm.Kind?
 
-    /// Raises an alarm.
+    /// Returns a change that raises an alarm.
     package static func activate(_ alarm: Alarm) -> AlarmChange {
         AlarmChange(isActivation: true, member: alarm.member, kind: alarm.kind)
     }
 
-    /// Ends alarms.
+    /// Returns a change that clears the matching alarms.
     package static func deactivate(member: UInt64, kind: Alarm.Kind?) -> AlarmChange {
         AlarmChange(isActivation: false, member: member, kind: kind)
     }

@@ -11,7 +11,7 @@ extension Applier {
         return .authChanged(change)
     }
 
-    /// Lets a user in whose password was found right when users and roles stood at `stamp.revision`.
+    /// Authenticates a user whose password was verified at the auth revision `stamp.revision`.
     func authenticate(_ stamp: AuthStamp, token: String) -> CommandResult {
         guard self.auth.isEnabled else { return .authRefused(.notEnabled) }
         guard self.auth.revision == stamp.revision else { return .authRefused(.oldRevision) }

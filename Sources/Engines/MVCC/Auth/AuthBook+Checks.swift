@@ -1,28 +1,28 @@
-// Who may do what. Without authentication everybody may do everything.
+// The authorization checks. While authentication is disabled, everything is allowed.
 extension AuthBook {
-    /// Throws unless the user may do everything. `user` nil or empty: nobody said who asks.
+    /// Throws unless the user has the root role. A nil or empty `user` means that the request is anonymous.
     package func requireRoot(_ user: String?) throws(AuthRefusal) {
         guard self.isEnabled else { return }
         guard let user, !user.isEmpty else { throw .userEmpty }
         guard self.user(user)?.isRoot == true else { throw .permissionDenied }
     }
 
-    /// Throws unless the user is known by what is true now and may read all of the range.
+    /// Throws unless the user was authenticated at the current auth revision and may read the whole range.
     package func requireReading(_ range: KeyRange, _ stamp: AuthStamp?) throws(AuthRefusal) {
         guard self.isEnabled else { return }
         let user = try self.current(stamp)
         guard self.mayRead(range, user) else { throw .permissionDenied }
     }
 
-    /// Throws unless the user is known by what is true now and may write all of the range.
+    /// Throws unless the user was authenticated at the current auth revision and may write the whole range.
     package func requireWriting(_ range: KeyRange, _ stamp: AuthStamp?) throws(AuthRefusal) {
         guard self.isEnabled else { return }
         let user = try self.current(stamp)
         guard self.mayWrite(range, user) else { throw .permissionDenied }
     }
 
-    /// Throws unless all that a transaction may read and write, whichever way it goes, is allowed. Nothing is read to
-    /// find out which way that is, for the answer would give it away.
+    /// Throws unless the user may do all reads and writes in both branches of a transaction. The comparisons are not
+    /// evaluated to pick a branch, because the response would reveal their result.
     package func require(
         _ transaction: Transaction,
         _ stamp: AuthStamp?,
@@ -40,7 +40,7 @@ extension AuthBook {
         }
     }
 
-    /// Throws unless the user may have the command done.
+    /// Throws unless the user may run the command.
     package func require(_ command: Command, _ stamp: AuthStamp, leases: LeaseBook) throws(AuthRefusal) {
         guard self.isEnabled else { return }
         switch command {
@@ -57,7 +57,7 @@ extension AuthBook {
     private func require(_ put: PutOperation, by stamp: AuthStamp?, leases: LeaseBook) throws(AuthRefusal) {
         let range = KeyRange(key: put.key)
         try self.requireWriting(range, stamp)
-        // Who could not end a lease must not tie more keys to it.
+        // A user who may not revoke a lease must not attach more keys to it.
         try self.requireWriting(keysOf: put.lease, stamp, leases)
         if put.wantsPrevious { try self.requireReading(range, stamp) }
     }
@@ -72,7 +72,7 @@ extension AuthBook {
         for key in leases.keys(of: lease) { try self.requireWriting(KeyRange(key: key), stamp) }
     }
 
-    /// The user, if it is recognized by the users as they are now.
+    /// Returns the stamp's user name. Throws if it is empty or the stamp is older than the current auth revision.
     private func current(_ stamp: AuthStamp?) throws(AuthRefusal) -> String {
         guard let stamp, !stamp.user.isEmpty else { throw .userEmpty }
         guard stamp.revision >= self.revision else { throw .oldRevision }

@@ -1,8 +1,8 @@
-/// Users, roles and whether they matter: replicated state, changed only by applying commands.
+/// The users, the roles and the auth-enabled flag: replicated state, changed only by applying commands.
 package struct AuthBook: Sendable {
     /// True if authentication is enabled, so that requests need a user.
     package private(set) var isEnabled: Bool
-    /// Goes up with every change of users and roles.
+    /// The auth revision, which increases with every change to users and roles.
     package private(set) var revision: UInt64
     private var users: TextMap<AuthUser>
     private var roles: TextMap<AuthRole>
@@ -28,15 +28,15 @@ package struct AuthBook: Sendable {
     /// The roles' names, in order.
     package var roleNames: [String] { self.roles.keys.sorted() }
 
-    /// A user; nil if there is no such.
+    /// Returns the user with this name; nil if there is none.
     package func user(_ name: String) -> AuthUser? { self.users[name] }
 
-    /// A role; nil if there is no such.
+    /// Returns the role with this name; nil if there is none.
     package func role(_ name: String) -> AuthRole? { self.roles[name] }
 
     // MARK: Changes
 
-    /// Applies a change, by etcd's rules, and returns what is to be stored; nothing if all is as it was.
+    /// Applies a change by etcd's rules and returns the records to persist; empty if nothing changed.
     package mutating func apply(_ change: AuthChange) throws(AuthRefusal) -> [AuthRecord] {
         var records = try self.evaluate(change)
         guard !records.isEmpty else { return [] }

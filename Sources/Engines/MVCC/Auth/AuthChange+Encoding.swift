@@ -1,5 +1,5 @@
-// The stored form of changes of users and roles: a byte that names the change, then its fields, each with its length
-// before it. Numbers once given are never given another meaning.
+// The stored form of changes to users and roles: a tag byte, then the length-prefixed fields. A tag number is never
+// reused with another meaning.
 extension AuthChange {
     private enum Tag: UInt8 {
         case enable = 1

@@ -1,4 +1,4 @@
-/// A change of who may do what.
+/// A change to users, roles, permissions or the auth-enabled flag.
 package enum AuthChange: Hashable, Sendable {
     case enable
     case disable

@@ -14,14 +14,14 @@ package struct AuthPermission: Hashable, Sendable {
     /// The `range_end`, as in etcd: empty means the single key, one zero byte all keys from it on.
     package var rangeEnd: [UInt8]
 
-    /// A permission on the range that etcd's pair means.
+    /// Creates a permission on the range given by etcd's `key` and `range_end`.
     package init(_ kind: Kind, key: [UInt8], rangeEnd: [UInt8]) {
         self.kind = kind
         self.key = key
         self.rangeEnd = rangeEnd
     }
 
-    /// The keys it is about.
+    /// The keys that the permission covers.
     package var range: KeyRange { KeyRange(key: self.key, rangeEnd: self.rangeEnd) }
 
     var allowsReading: Bool { self.kind != .write }

@@ -5,7 +5,7 @@ package struct AuthRole: Hashable, Sendable {
     /// The role's permissions, sorted by start key.
     package var permissions: [AuthPermission] = []
 
-    /// A role that may do nothing.
+    /// Creates a role without permissions.
     package init(name: String) {
         self.name = name
     }
@@ -20,7 +20,7 @@ package struct AuthRole: Hashable, Sendable {
         self.permissions.insert(permission, at: place ?? self.permissions.endIndex)
     }
 
-    /// Takes a permission away. Returns false if there is none on this very range.
+    /// Removes a permission. Returns false if there is none on exactly this range.
     mutating func revoke(key: [UInt8], rangeEnd: [UInt8]) -> Bool {
         guard let place = self.place(of: key, rangeEnd) else { return false }
         self.permissions.remove(at: place)

@@ -1,6 +1,6 @@
 internal import Wire
 
-// Users and roles are stored in etcd's form, `authpb.User` and `authpb.Role`: so they go to and from its snapshots.
+// Users and roles are stored as etcd's `authpb.User` and `authpb.Role`, so that they can go to and from etcd snapshots.
 extension AuthUser {
     /// The stored form.
     package func encoded() -> [UInt8] {

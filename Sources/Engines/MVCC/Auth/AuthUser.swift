@@ -1,4 +1,4 @@
-/// Somebody who may use the store, and as what.
+/// A user of the store, with a password and roles.
 package struct AuthUser: Hashable, Sendable {
     /// The name.
     package var name: String

@@ -1,8 +1,8 @@
 internal import Core
 
-/// Ranges of keys, merged: says whether all keys of another range are among theirs.
+/// A union of key ranges, for testing whether it contains every key of another range.
 struct RangeCover: Hashable, Sendable {
-    /// A range without its last key; no end is the end of all keys.
+    /// A half-open key interval. A nil `end` means that it is unbounded.
     private struct Stretch: Hashable {
         var start: [UInt8]
         var end: [UInt8]?
@@ -18,7 +18,7 @@ struct RangeCover: Hashable, Sendable {
         }
     }
 
-    /// In order, none touching the next.
+    /// The intervals, sorted; no two overlap or touch.
     private var stretches: [Stretch] = []
 
     init(_ ranges: [KeyRange]) {
@@ -29,7 +29,7 @@ struct RangeCover: Hashable, Sendable {
                 self.stretches.append(stretch)
                 continue
             }
-            // It begins within the last one or right behind it.
+            // This interval overlaps or touches the previous one, so the two are merged.
             if let end = last.end, stretch.end == nil || !Self.reaches(end, stretch.end ?? []) {
                 self.stretches[self.stretches.count - 1].end = stretch.end
             }
@@ -39,7 +39,7 @@ struct RangeCover: Hashable, Sendable {
     /// True if every key of the range is covered. An empty range is covered if its start is.
     func covers(_ range: KeyRange) -> Bool {
         let wanted = Stretch(range)
-        // The last stretch that does not begin behind the start.
+        // Find the last interval that starts at or before the range's start.
         let place = self.stretches.partitionPoint { !wanted.start.lexicographicallyPrecedes($0.start) }
         guard place > 0 else { return false }
         let candidate = self.stretches[place - 1]

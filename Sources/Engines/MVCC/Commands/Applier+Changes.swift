@@ -44,7 +44,7 @@ extension Applier {
         var previous: [KeyValue] = []
         for (key, head) in found {
             let isTold = self.keepsChanges || operation.wantsPrevious
-            // The count says that there was more than is shown.
+            // A key whose previous value is damaged is still counted, but is missing from `previous`.
             let before = isTold ? try self.tellable(head, isAskedFor: false) : nil
             let revision = self.nextRevision
             let tombstone = KeyValue(key: key, modRevision: revision.main)
@@ -71,7 +71,7 @@ extension Applier {
         }
     }
 
-    /// Counts a change, and keeps it if somebody watches.
+    /// Counts a change, and records it if there are watchers.
     private mutating func note(_ value: KeyValue, isDeletion: Bool, previous: KeyValue?) {
         self.currentCount += 1
         if isDeletion { self.deleteCount += 1 } else { self.putCount += 1 }

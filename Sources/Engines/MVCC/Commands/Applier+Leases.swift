@@ -9,7 +9,7 @@ extension Applier {
         return .leaseRevoked(id: id)
     }
 
-    /// Leases that are gone meanwhile are passed over.
+    /// Applies lease checkpoints, skipping leases that no longer exist.
     mutating func checkpoint(_ checkpoints: [LeaseCheckpoint]) throws(MVCCError) -> CommandResult {
         var done: [LeaseCheckpoint] = []
         for checkpoint in checkpoints {

@@ -3,11 +3,11 @@
 /// It is deterministic: members that apply the same commands hold the same state and give the same results.
 package struct Applier<Space: KeyspaceWriter> {
     package let space: Space
-    /// The leases as they are after what was applied.
+    /// The leases after the commands applied so far.
     package internal(set) var leases: LeaseBook
-    /// Users and roles as they are after what was applied.
+    /// The users and roles after the commands applied so far.
     package var auth: AuthBook
-    /// The alarms as they are after what was applied.
+    /// The alarms after the commands applied so far.
     package private(set) var alarms: AlarmBook
     /// The number of keys written.
     package internal(set) var putCount = 0
@@ -15,7 +15,7 @@ package struct Applier<Space: KeyspaceWriter> {
     package internal(set) var deleteCount = 0
     /// True if there are watchers. Without them changes are only counted, and previous values are not read.
     let keepsChanges: Bool
-    /// The changes since they were last taken, one list a revision.
+    /// The changes since the last call of `takeChanges`, one list per revision.
     private var changes: [[ChangeEvent]] = []
     /// The changes of the transaction under way, if they are kept.
     var current: [ChangeEvent] = []
@@ -24,10 +24,10 @@ package struct Applier<Space: KeyspaceWriter> {
     /// The error that prevents a full response to the current command, which is applied anyway: data needed only for
     /// reporting is damaged. It may be intact on other members, and their state must be the same.
     var untold: MVCCError?
-    /// True if some watch events cannot be delivered, for the same reason.
+    /// True if some watch events cannot be delivered because the data needed to report them is damaged.
     package internal(set) var hidesChanges = false
 
-    /// An applier on top of a keyspace and the leases that belong to it.
+    /// Creates an applier for a keyspace and its leases.
     package init(
         space: Space,
         leases: LeaseBook,
@@ -48,8 +48,8 @@ package struct Applier<Space: KeyspaceWriter> {
         return self.changes
     }
 
-    /// Applies one command. Throws only `.storage`, `.corrupt` and `.damaged`, after which the space must be given up:
-    /// it may hold a part of what the command does.
+    /// Applies one command. Throws only `.storage`, `.corrupt` and `.damaged`; the caller must then discard `space`,
+    /// because the command may be partly applied.
     package mutating func apply(_ command: Command) throws(MVCCError) -> CommandResult {
         if self.isNobodys(command) { return .authRefused(.userEmpty) }
         do {
@@ -184,7 +184,7 @@ package struct Applier<Space: KeyspaceWriter> {
         return .transaction(succeeded: plan.succeeded, results: results, revision: self.revision)
     }
 
-    /// A read within a transaction sees what the transaction has done so far.
+    /// Evaluates a read within a transaction. It sees the transaction's changes so far.
     private mutating func range(_ query: RangeQuery) throws(MVCCError) -> RangeResult {
         var query = query
         if query.revision <= 0 { query.revision = .max }

@@ -1,4 +1,4 @@
-/// Reads what `ByteWriter` wrote; throws `.corrupt` where the bytes do not reach or have no meaning.
+/// Reads what `ByteWriter` wrote. Throws `.corrupt` if the bytes are truncated or invalid.
 struct ByteReader {
     private let bytes: [UInt8]
     private var position: Int
@@ -32,7 +32,7 @@ struct ByteReader {
         return Array(self.bytes[self.position..<self.position + count])
     }
 
-    /// A number of things of which each takes at least one byte.
+    /// Reads an element count. Each element takes at least one byte, so the count cannot exceed the remaining bytes.
     mutating func count() throws(MVCCError) -> Int {
         let count = try self.number()
         guard count >= 0, count <= Int64(self.bytes.count - self.position) else { throw Self.broken }

@@ -1,5 +1,5 @@
-// The stored form of commands in the log. The first byte names the command; numbers are zigzag varints, keys and
-// values are preceded by their length. Numbers once given are never given another meaning.
+// The stored form of commands in the log. The first byte is the command's tag; numbers are zigzag varints, and keys and
+// values are length-prefixed. A tag number is never reused with another meaning.
 extension Command {
     private enum Tag: UInt8 {
         case put = 1
@@ -25,7 +25,7 @@ extension Command {
         self.encoded(behind: [])
     }
 
-    /// The stored form with other bytes before it.
+    /// Returns `prefix` followed by the stored form.
     package func encoded(behind prefix: [UInt8]) -> [UInt8] {
         var writer = ByteWriter(behind: prefix, capacity: self.encodedBytes)
         switch self {
@@ -114,7 +114,7 @@ extension Command {
         case .authorized:
             let stamp = try AuthStamp(from: &reader)
             let command = try reader.field()
-            // One that is authorized twice was never written.
+            // Nested `authorized` commands are never written.
             guard command.first != Tag.authorized.rawValue else { throw ByteReader.broken }
             self = .authorized(stamp, try Command(encoded: command))
         }

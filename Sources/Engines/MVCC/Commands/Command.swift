@@ -3,7 +3,7 @@ package enum Command: Hashable, Sendable {
     case put(PutOperation)
     case delete(DeleteOperation)
     case transaction(Transaction)
-    /// Forget what only revisions below this one need.
+    /// Discards the history that only revisions below this one need.
     case compact(Int64)
     case grantLease(id: Int64, timeToLive: Int64)
     case revokeLease(id: Int64)
@@ -12,11 +12,11 @@ package enum Command: Hashable, Sendable {
     /// Publishes a member's own record, which is opaque here.
     case setMember(id: UInt64, record: [UInt8])
     case alarm(AlarmChange)
-    /// The version that the cluster is on its way down to; nil: to none.
+    /// Sets the target version of a cluster downgrade; nil means no downgrade.
     case setDowngrade(String?)
     case auth(AuthChange)
-    /// The password of the user was right by the users as of the stamp: it may have a token that starts like this.
+    /// Grants the user a token that starts with `token`. The password was verified at the stamp's auth revision.
     case authenticate(AuthStamp, token: String)
-    /// A command on somebody's behalf, for as long as what was known of users when it was made is still true.
+    /// A command on behalf of a user. It is refused if users or roles have changed since the stamp's auth revision.
     indirect case authorized(AuthStamp, Command)
 }

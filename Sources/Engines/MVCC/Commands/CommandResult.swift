@@ -11,8 +11,9 @@ package enum CommandResult: Sendable {
     case downgradeSet(String?)
     case authChanged(AuthChange)
     case authenticated(user: String, token: String)
-    /// It may not be done, or makes no sense for users and roles as they are; nothing was changed.
+    /// The command is not permitted, or is invalid for the current users and roles. Nothing was changed.
     case authRefused(AuthRefusal)
-    /// The command was refused and changed nothing. With `.damaged` it is done, but can not tell what was there.
+    /// The command was refused and changed nothing. The exception is `.damaged`: the command was applied, but the data
+    /// for its response cannot be read.
     case refused(MVCCError)
 }

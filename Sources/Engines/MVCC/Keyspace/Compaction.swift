@@ -1,14 +1,14 @@
-/// The removal of what nobody can read any more, in small steps that fit between writes.
+/// Removes history that can no longer be read, in small steps that fit between writes.
 ///
-/// Every record names its key's record before it, so the records between two compactions name all that has become
-/// garbage: for a change at or below the compact revision, the change before it; for a deletion, the deletion itself.
+/// Every record points to the previous record of its key, so the records between two compactions identify all garbage:
+/// for a change at or below the compact revision, the change before it; for a deletion, the deletion itself.
 package struct Compaction: Hashable, Sendable {
     /// The revision at which compaction resumes.
     package private(set) var position: Revision
-    /// Up to which revision.
+    /// The revision up to which to compact.
     package let target: Int64
 
-    /// Compacts up to `target`, having been compacted up to `start` before.
+    /// Creates a compaction up to `target` for a keyspace that is already compacted up to `start`.
     package init(from start: Int64, to target: Int64) {
         self.position = Revision(main: start)
         self.target = target
@@ -33,11 +33,11 @@ package struct Compaction: Hashable, Sendable {
                 return false
             }
             seen += 1
-            // What a damaged record says is not to be acted on: what it would name stays.
+            // A damaged record cannot be trusted, so the record that it points to is kept.
             guard !bytes.isEmpty else { return true }
             let header = try RevisionRecord.Header(bytes)
             if let previous = header.previous { garbage.append(.record(previous)) }
-            // A deletion at the target itself is still told to watchers that start there.
+            // A deletion at the target itself is kept, because watchers that start there must still see it.
             if header.isTombstone, revision.main < target {
                 let record = try RevisionRecord(bytes)
                 garbage.append(.tombstone(revision, key: record.keyValue.key))

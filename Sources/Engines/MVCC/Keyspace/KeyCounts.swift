@@ -2,13 +2,13 @@ internal import Core
 
 /// Live key counts per block, so that a range is counted without a scan of its keys.
 ///
-/// The stored heads, in the order of their keys, are cut into blocks of neighbours. A block knows with which key it
-/// begins, how many heads it has and how many of these are no tombstones. A count adds up the blocks that lie within
-/// the range and visits only those at its two ends. A value: whoever reads a view counts by the blocks of that view.
+/// The stored `KeyHead`s are divided into blocks of consecutive keys. Each block has a start key, a number of heads,
+/// and a number of heads that are not tombstones. A count adds up the blocks within the range and scans only the two at
+/// its ends. This is a value type, so each view of the keyspace has its own counts.
 package struct KeyCounts: Sendable {
     /// The number of heads in a new block.
     static let blockHeads: Int32 = 128
-    /// With more heads than these a block is cut.
+    /// The number of heads above which a block is split.
     static let blockHeadsMax: Int32 = 256
 
     /// The start key of each block; the first block starts before all keys.
@@ -39,7 +39,7 @@ package struct KeyCounts: Sendable {
 
     // MARK: Changes
 
-    /// A key got its first head, or one in place of `old`, in `space`.
+    /// Updates the counts after `head` was stored for a key in `space`. `old` is the head that it replaced, if any.
     package mutating func didSet(
         _ head: KeyHead,
         of key: [UInt8],
@@ -55,7 +55,7 @@ package struct KeyCounts: Sendable {
         if self.heads[block] > Self.blockHeadsMax { try self.cut(block, in: space) }
     }
 
-    /// A key's head, a tombstone, is gone.
+    /// Updates the counts after a key's tombstone was removed.
     package mutating func didRemove(_ key: [UInt8]) {
         let block = self.block(of: key)
         self.heads[block] -= 1
@@ -67,7 +67,7 @@ package struct KeyCounts: Sendable {
         self.live.remove(at: block)
     }
 
-    /// Makes two blocks of one.
+    /// Splits a block in two.
     private mutating func cut(_ block: Int, in space: some KeyspaceReader) throws(MVCCError) {
         let first = self.heads[block] / 2
         var middle: [UInt8] = []
@@ -96,7 +96,7 @@ package struct KeyCounts: Sendable {
         guard !range.isEmpty else { return 0 }
         if case .single = range.end { return try Self.visit(range, in: space) }
         let first = self.block(of: range.start)
-        // The first block that is not counted whole, or that is not there at all.
+        // `last` is the block that contains the range's end, or one past the final block.
         let last = if case .before(let end) = range.end { self.block(of: end) } else { self.starts.count }
         if first == last { return try Self.visit(range, in: space) }
         var count: Int64 = 0
@@ -120,7 +120,7 @@ package struct KeyCounts: Sendable {
         return count
     }
 
-    /// The block in which a key has its place: the last one that does not begin after it.
+    /// Returns the block that a key belongs to: the last one that starts at or before the key.
     private func block(of key: [UInt8]) -> Int {
         max(0, self.starts.partitionPoint { !key.lexicographicallyPrecedes($0) } - 1)
     }

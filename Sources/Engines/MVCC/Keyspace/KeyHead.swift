@@ -32,7 +32,7 @@ package struct KeyHead: Hashable, Sendable {
         bytes.append(bigEndian: UInt64(bitPattern: self.lease))
     }
 
-    /// Reads the stored form at `offset`; nil if it does not reach.
+    /// Reads the stored form at `offset`; nil if it is truncated.
     package init?(_ bytes: Span<UInt8>, at offset: Int = 0) {
         guard bytes.count >= offset + Self.encodedSize else { return nil }
         self.modified = Revision(

@@ -1,8 +1,8 @@
 extension KeyspaceReader {
-    /// The changes in `range` from `start` on, for a watcher that is behind what is kept in memory.
+    /// Returns the changes in `range` from `start` on, for a watcher that is behind the changes kept in memory.
     ///
-    /// Looks at up to `recordsMax` records, always whole revisions. `next` is the revision to go on from: everything
-    /// before it has been looked at. Throws `.compacted` if changes from `start` on are not all kept.
+    /// Scans up to `recordsMax` records, always whole revisions. `next` is the revision to resume from: everything
+    /// before it has been scanned. Throws `.compacted` if some changes from `start` on have been compacted.
     package func changes(
         from start: Int64,
         in range: KeyRange,
@@ -32,7 +32,7 @@ extension KeyspaceReader {
 
     private func makeEvent(_ record: RevisionRecord) throws(MVCCError) -> ChangeEvent {
         var previous: KeyValue?
-        // The change before may be compacted away, or have been a deletion: either way nothing is there to show.
+        // There is no previous value if the change before was compacted or was a deletion.
         if let revision = record.previous {
             previous =
                 try self.withRecord(at: revision) { bytes throws(MVCCError) -> KeyValue? in

@@ -1,8 +1,8 @@
 extension KeyspaceReader {
-    /// The number of keys in the range at a revision that is known to be readable.
+    /// Returns the number of keys in the range at a revision that is known to be readable.
     ///
-    /// The newest revision is counted by the blocks of `counts`. An older one differs from it by the keys that were
-    /// changed since, as long as these are not too many to look at.
+    /// The newest revision is counted with `counts`. For an older one, that count is corrected by the keys changed
+    /// since then, unless there are too many of those to scan.
     func count(_ range: KeyRange, at revision: Int64) throws(MVCCError) -> Int64 {
         if let counts = self.counts {
             let newest = try counts.count(range, in: self)
@@ -39,7 +39,7 @@ extension KeyspaceReader {
         guard isKnown else { return nil }
         var lost: Int64 = 0
         for key in changed {
-            // What was changed after a readable revision is still known.
+            // Compaction keeps every key that was changed after a readable revision.
             guard let head = try self.head(of: key) else { continue }
             let existed = try self.locate(head, at: revision) != nil
             lost += (existed ? 1 : 0) - (head.isTombstone ? 0 : 1)

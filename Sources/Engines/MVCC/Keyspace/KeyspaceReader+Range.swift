@@ -6,7 +6,7 @@ extension KeyspaceReader {
         return try self.range(checked: query)
     }
 
-    /// The same, at a revision that is known to be readable.
+    /// Evaluates a read at a revision that is known to be readable.
     func range(checked query: RangeQuery) throws(MVCCError) -> RangeResult {
         let revision = query.revision
         var result = RangeResult(revision: self.currentRevision)
@@ -42,9 +42,9 @@ extension KeyspaceReader {
         return result
     }
 
-    /// Shows the values in a range where they lie, in key order, as they are at `revision` (0: the newest), until
-    /// `body` returns false. Throws `.compacted` or `.futureRevision` if the revision can not be read.
-    /// - Returns: the revision that was shown.
+    /// Passes the values in a range at `revision` (0: the newest) to `body`, in key order and without copying, until
+    /// `body` returns false. Throws `.compacted` or `.futureRevision` if the revision cannot be read.
+    /// - Returns: the revision that was read.
     package func visitValues(
         in range: KeyRange,
         at revision: Int64,
@@ -73,7 +73,7 @@ extension KeyspaceReader {
         return try self.load(record)
     }
 
-    /// The key and value of a record that must be there.
+    /// Loads the key and value of a record. Throws if the record is missing.
     package func load(_ revision: Revision) throws(MVCCError) -> KeyValue {
         let value = try self.withRecord(at: revision) { bytes throws(MVCCError) in
             KeyValue(encoded: bytes, from: RevisionRecord.headerSize)
@@ -86,7 +86,7 @@ extension KeyspaceReader {
         MVCCError(.corrupt, "no record of revision \(record.main).\(record.sub)")
     }
 
-    /// The revision to read at.
+    /// Returns the revision to read at (0 means the newest). Throws if it is compacted or in the future.
     func check(_ revision: Int64) throws(MVCCError) -> Int64 {
         guard revision > 0 else { return self.currentRevision }
         guard revision <= self.currentRevision else {
@@ -98,7 +98,7 @@ extension KeyspaceReader {
         return revision
     }
 
-    /// The record that says what the key was at `revision`; nil when it did not exist then.
+    /// Returns the revision of the record that holds the key's state at `revision`; nil if the key did not exist then.
     func locate(_ head: KeyHead, at revision: Int64) throws(MVCCError) -> Revision? {
         if head.modified.main <= revision { return head.isTombstone ? nil : head.modified }
         return try self.followChain(from: head.modified, to: revision)

@@ -4,8 +4,8 @@ extension RangeQuery {
 }
 
 extension KeyspaceReader {
-    /// Evaluates a plain read without decoding what it finds: shows `body` each value's protobuf form, as it lies in
-    /// the store. The result has everything but the values.
+    /// Evaluates a plain read without decoding: passes each key-value's stored protobuf encoding to `body`. The result
+    /// has everything but the values.
     package func range(
         plain query: RangeQuery,
         _ body: (Span<UInt8>) -> Void

@@ -8,7 +8,7 @@ package protocol KeyspaceReader {
     /// Live key counts per block, so that counting needs no full scan; nil if unknown.
     var counts: KeyCounts? { get }
 
-    /// The key's newest state, which may be a tombstone; nil when nothing is known of it.
+    /// Returns the key's index entry, which may be a tombstone; nil if there is none.
     func head(of key: [UInt8]) throws(MVCCError) -> KeyHead?
 
     /// Visits the states of the keys in the range, tombstones too, in key order, until `body` returns false.
@@ -17,14 +17,14 @@ package protocol KeyspaceReader {
         _ body: (Span<UInt8>, KeyHead) throws(MVCCError) -> Bool
     ) throws(MVCCError)
 
-    /// Shows `body` the stored form of the record of `revision`; returns nil when there is none (any more).
+    /// Calls `body` with the stored form of the record at `revision`; returns nil if there is no such record.
     func withRecord<Result>(
         at revision: Revision,
         _ body: (Span<UInt8>) throws(MVCCError) -> Result
     ) throws(MVCCError) -> Result?
 
-    /// Visits the stored records from `start` on in order of revision, until `body` returns false. A damaged record is
-    /// shown without bytes: whoever can do without it goes on, and whoever tries to read it throws.
+    /// Visits the stored records from `start` on in revision order, until `body` returns false. A damaged record is
+    /// passed as empty bytes: a caller that does not need it can continue, and decoding it throws.
     func visitRecords(
         from start: Revision,
         _ body: (Revision, Span<UInt8>) throws(MVCCError) -> Bool

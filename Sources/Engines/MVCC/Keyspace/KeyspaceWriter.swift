@@ -6,22 +6,22 @@ package protocol KeyspaceWriter: KeyspaceReader {
     func setCompactRevision(_ revision: Int64) throws(MVCCError)
     /// Sets a key's newest state, in place of `old`.
     func setHead(_ head: KeyHead, of key: [UInt8], replacing old: KeyHead?) throws(MVCCError)
-    /// Forgets a key, which is a tombstone.
+    /// Removes the index entry of a key, which must be a tombstone.
     func removeHead(of key: [UInt8]) throws(MVCCError)
     /// Adds a record; revisions come in ascending order.
     func append(_ record: RevisionRecord, at revision: Revision) throws(MVCCError)
     /// Removes a record if it is there.
     func removeRecord(at revision: Revision) throws(MVCCError)
-    /// Adds or replaces a lease, with what is left of its time (0: all of it).
+    /// Adds or replaces a lease with its remaining TTL; 0 means the full TTL.
     func setLease(_ id: Int64, timeToLive: Int64, remaining: Int64) throws(MVCCError)
-    /// Forgets a lease.
+    /// Removes a lease.
     func removeLease(_ id: Int64) throws(MVCCError)
-    /// Notes what is known of a member of the cluster; nothing once it is removed.
+    /// Stores the record of a cluster member; the record is empty once the member is removed.
     func setMemberRecord(_ record: [UInt8], of id: UInt64) throws(MVCCError)
-    /// Notes a user, a role or what is true of all of them.
+    /// Stores or deletes a user or a role, or stores the auth settings.
     func setAuthRecord(_ record: AuthRecord) throws(MVCCError)
-    /// Notes which alarms are raised.
+    /// Stores the active alarms.
     func setAlarms(_ alarms: AlarmBook) throws(MVCCError)
-    /// Notes the version that the cluster is on its way down to, if any.
+    /// Stores the target version of a cluster downgrade; nil means no downgrade.
     func setDowngrade(_ target: String?) throws(MVCCError)
 }

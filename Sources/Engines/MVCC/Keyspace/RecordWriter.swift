@@ -1,4 +1,4 @@
-/// Writes a stored form into memory that was measured for it.
+/// Writes a stored form into a buffer that was sized for it.
 struct RecordWriter: ~Copyable {
     private let buffer: UnsafeMutableRawBufferPointer
     private(set) var position = 0
@@ -39,7 +39,7 @@ struct RecordWriter: ~Copyable {
         (UInt64.bitWidth - (number | 1).leadingZeroBitCount + 6) / 7
     }
 
-    /// The bytes that `fill` writes, which must be `count`.
+    /// Returns the bytes that `fill` writes. It must write exactly `count` bytes.
     static func bytes(_ count: Int, _ fill: (inout RecordWriter) -> Void) -> [UInt8] {
         [UInt8](unsafeUninitializedCapacity: count) { buffer, initialized in
             var writer = RecordWriter(UnsafeMutableRawBufferPointer(buffer))

@@ -7,9 +7,9 @@
 ///     +--------+----+----+----+-----------------------------+
 ///
 /// `previous` is the revision of the same key's change before, or 0: the chain along which older values are found
-/// and along which compaction finds what nobody can ask for any more. The free bytes are zero, for the storage to use.
+/// and along which compaction finds unreachable records. The free bytes are zero, for the storage to use.
 package struct RevisionRecord: Hashable, Sendable {
-    /// The same key's change before this one, if there was any.
+    /// The revision of the previous change to the same key, if any.
     package var previous: Revision?
     /// True for a tombstone: the change deleted the key.
     package var isTombstone: Bool
@@ -59,7 +59,7 @@ package struct RevisionRecord: Hashable, Sendable {
 
     /// A record's header, readable without decoding key and value.
     package struct Header: Hashable, Sendable {
-        /// The same key's change before this one, if there was any.
+        /// The revision of the previous change to the same key, if any.
         package var previous: Revision?
         /// True for a tombstone: the change deleted the key.
         package var isTombstone: Bool

@@ -8,7 +8,7 @@ package struct LeaseBook: Sendable {
 
     private var leases: [Int64: Lease] = [:]
 
-    /// A book without leases.
+    /// Creates an empty set of leases.
     package init() {}
 
     /// The identifiers of all leases, ascending.
@@ -20,7 +20,7 @@ package struct LeaseBook: Sendable {
     /// The time to live that was granted, in seconds; nil if there is no such lease.
     package func timeToLive(of id: Int64) -> Int64? { self.leases[id]?.timeToLive }
 
-    /// The seconds that were left of it at its last checkpoint; 0 when all were, or when there is no such lease.
+    /// Returns the remaining TTL in seconds at the last checkpoint; 0 for the full TTL or an unknown lease.
     package func remaining(of id: Int64) -> Int64 { self.leases[id]?.remaining ?? 0 }
 
     /// The keys attached to a lease, in order.
@@ -33,17 +33,17 @@ package struct LeaseBook: Sendable {
         self.leases[id] = Lease(timeToLive: timeToLive, remaining: remaining)
     }
 
-    /// Notes what is left of a lease's time; 0: all of it.
+    /// Sets a lease's remaining TTL; 0 means the full TTL.
     package mutating func setRemaining(_ seconds: Int64, of id: Int64) {
         self.leases[id]?.remaining = seconds
     }
 
-    /// Forgets a lease and what is attached to it.
+    /// Removes a lease and its list of attached keys.
     package mutating func remove(_ id: Int64) {
         self.leases[id] = nil
     }
 
-    /// The key now belongs to `new` (0: none) instead of `old`.
+    /// Moves a key from the lease `old` to the lease `new`; 0 means no lease.
     package mutating func move(_ key: [UInt8], from old: Int64, to new: Int64) {
         guard old != new else { return }
         if old != 0 { self.leases[old]?.keys.remove(key) }

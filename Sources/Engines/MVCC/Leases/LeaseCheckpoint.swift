@@ -2,10 +2,10 @@
 package struct LeaseCheckpoint: Hashable, Sendable {
     /// The lease.
     package var id: Int64
-    /// Seconds; 0: all of its time.
+    /// The remaining TTL in seconds; 0 means the full TTL.
     package var remaining: Int64
 
-    /// A lease with so many seconds left.
+    /// Creates a checkpoint for a lease with `remaining` seconds left.
     package init(id: Int64, remaining: Int64) {
         self.id = id
         self.remaining = remaining

@@ -1,30 +1,30 @@
 internal import HeapModule
 
-/// Decides when leases lapse, and when what is left of their time is to be made known. Volatile and the leader's own:
-/// another leader starts from the last checkpoints.
+/// Decides when leases expire and when their remaining TTLs are checkpointed. Only the leader holds this state, in
+/// memory; a new leader starts from the last checkpoints.
 ///
-/// Time is a duration since some fixed moment that never runs backwards. Transitions: started → (renewed)* →
-/// lapsed, then revoked through the log → stopped.
+/// Time is a monotonic duration since some fixed moment. Transitions: started → (renewed)* → lapsed (expired), then
+/// revoked through the log → stopped.
 package struct LeaseMachine: Sendable {
     /// The result of a lease renewal.
     package struct Renewal: Hashable, Sendable {
-        /// Seconds from now until the lease lapses.
+        /// The number of seconds from now until the lease expires.
         package var timeToLive: Int64
-        /// The newest checkpoint that says that less is left: it holds no more, and all must know; `didEnd` then. Nil
-        /// if there is none.
+        /// The newest checkpoint that recorded a shorter TTL; nil if there is none. The renewal makes it obsolete, so
+        /// the caller must tell all members and then call `didEnd`.
         package var checkpoint: CheckpointNumber?
 
-        /// A renewal as told.
+        /// Creates a renewal result.
         package init(timeToLive: Int64, checkpoint: CheckpointNumber?) {
             self.timeToLive = timeToLive
             self.checkpoint = checkpoint
         }
     }
 
-    /// Tells the checkpoints of one machine apart, whatever lease they are of.
+    /// Identifies a checkpoint among those of all leases in one machine.
     package typealias CheckpointNumber = UInt64
 
-    /// Something that is due at some time; superseded ones stay in their heap until they come up.
+    /// A timer for a lease. A superseded timer stays in its heap until it is due.
     private struct Alarm: Comparable, Sendable {
         var deadline: Duration
         var id: Int64
@@ -39,11 +39,11 @@ package struct LeaseMachine: Sendable {
         var timeToLive: Int64
         /// The time of the next checkpoint; nil if the lease expires first.
         var checkpointAt: Duration?
-        /// The newest checkpoint that says that less than all of its time is left, known to all or on its way.
+        /// The newest checkpoint, replicated or in flight, that recorded less than the full TTL.
         var checkpoint: CheckpointNumber?
-        /// Its time is over: it is not renewed any more.
+        /// True if the lease has expired and can no longer be renewed.
         var isLapsed = false
-        /// Somebody revokes it.
+        /// True if `takeLapsed` has returned the lease, so the caller is revoking it.
         var isNamed = false
     }
 
@@ -53,12 +53,12 @@ package struct LeaseMachine: Sendable {
     private var checkpointAlarms = Heap<Alarm>()
     private var lastCheckpoint: CheckpointNumber = 0
 
-    /// No lease runs. Leases are to have a checkpoint after each `checkpointInterval` without a renewal.
+    /// Creates a machine without leases. A lease is checkpointed after each `checkpointInterval` without a renewal.
     package init(checkpointInterval: Duration = .seconds(300)) {
         self.checkpointInterval = checkpointInterval
     }
 
-    /// Starts a lease's time, or starts it over: with what is left of it, if that is not 0.
+    /// Starts or restarts a lease's timer, with `remaining` seconds or, if that is 0, the full TTL.
     package mutating func start(_ id: Int64, timeToLive: Int64, remaining: Int64 = 0, now: Duration) {
         let deadline = now + .seconds(remaining > 0 ? remaining : timeToLive)
         self.running[id] = Running(deadline: deadline, timeToLive: timeToLive)
@@ -67,21 +67,21 @@ package struct LeaseMachine: Sendable {
         self.scheduleCheckpoint(of: id, now: now)
     }
 
-    /// Renews a lease; nil when it does not run or has lapsed.
+    /// Renews a lease; nil if it is not started or has expired.
     package mutating func renew(_ id: Int64, now: Duration) -> Renewal? {
         guard let lease = self.running[id], !lease.isLapsed, lease.deadline > now else { return nil }
         self.start(id, timeToLive: lease.timeToLive, now: now)
-        // Only what all members know takes it back.
+        // The checkpoint stays until all members know of the renewal; see `didEnd`.
         self.running[id]?.checkpoint = lease.checkpoint
         return Renewal(timeToLive: lease.timeToLive, checkpoint: lease.checkpoint)
     }
 
-    /// Ends a lease's time.
+    /// Stops a lease's timer.
     package mutating func stop(_ id: Int64) {
         self.running[id] = nil
     }
 
-    /// Whole seconds that remain, at least 0; nil when the lease does not run.
+    /// Returns the remaining TTL in whole seconds, at least 0; nil if the lease is not started.
     package func remaining(_ id: Int64, now: Duration) -> Int64? {
         self.running[id].map { max(0, ($0.deadline - now).components.seconds) }
     }
@@ -94,8 +94,8 @@ package struct LeaseMachine: Sendable {
         }
     }
 
-    /// Up to `limit` leases whose time is over, in the order of their deadlines. Each is named once; who fails to
-    /// revoke it says so with `retry`.
+    /// Returns up to `limit` expired leases, in deadline order. Each is returned once; a caller that fails to revoke
+    /// one calls `retry`.
     package mutating func takeLapsed(now: Duration, limit: Int) -> [Int64] {
         var lapsed: [Int64] = []
         while lapsed.count < limit, let alarm = self.alarms.min, alarm.deadline <= now {
@@ -110,7 +110,8 @@ package struct LeaseMachine: Sendable {
         return lapsed
     }
 
-    /// A lapsed lease may not have been revoked: name it again a second later. As it may have been, it stays lapsed.
+    /// Makes `takeLapsed` return a lease again in one second, after its revocation may have failed. The lease stays
+    /// expired, because the revocation may also have succeeded.
     package mutating func retry(_ id: Int64, now: Duration) {
         guard self.running[id] != nil else { return }
         let deadline = now + .seconds(1)
@@ -121,7 +122,8 @@ package struct LeaseMachine: Sendable {
 
     // MARK: Checkpoints
 
-    /// Up to `limit` checkpoints that are due now. The next of each comes an interval later, however this one fares.
+    /// Returns up to `limit` checkpoints that are due. Each lease's next one is due an interval later, whether or not
+    /// this one is replicated.
     package mutating func takeCheckpoints(now: Duration, limit: Int) -> [LeaseCheckpoint] {
         var due: [LeaseCheckpoint] = []
         while due.count < limit, let alarm = self.checkpointAlarms.min, alarm.deadline <= now {
@@ -130,15 +132,15 @@ package struct LeaseMachine: Sendable {
                 lease.deadline > now
             else { continue }
             due.append(LeaseCheckpoint(id: alarm.id, remaining: Self.wholeSeconds(lease.deadline - now)))
-            // A renewal from now on has to take back what is on its way.
+            // From now on, a renewal has to cancel this checkpoint, which is in flight.
             self.noteCheckpoint(of: alarm.id)
             self.scheduleCheckpoint(of: alarm.id, now: now)
         }
         return due
     }
 
-    /// All members know that a lease has all of its time, and that this was said after the checkpoint with `number`.
-    /// A newer one may be on its way: whoever renews has to take that back, too.
+    /// Records that all members have reset the lease to its full TTL after the checkpoint `number`. A newer checkpoint
+    /// may be in flight; it is kept, so that the next renewal cancels it too.
     package mutating func didEnd(_ number: CheckpointNumber, of id: Int64) {
         if self.running[id]?.checkpoint == number { self.running[id]?.checkpoint = nil }
     }
@@ -148,7 +150,7 @@ package struct LeaseMachine: Sendable {
         self.running[id]?.checkpoint = self.lastCheckpoint
     }
 
-    /// Rounded up, as in etcd: whoever goes on from it must not end the lease before the time that was promised.
+    /// Rounds up, as etcd does, so that a leader that resumes from a checkpoint does not expire the lease early.
     private static func wholeSeconds(_ duration: Duration) -> Int64 {
         let (seconds, attoseconds) = duration.components
         return attoseconds > 0 ? seconds + 1 : seconds
@@ -172,7 +174,8 @@ package struct LeaseMachine: Sendable {
         self.alarms = Heap(current.map { Alarm(deadline: $0.value.deadline, id: $0.key) })
     }
 
-    /// Renewals leave superseded alarms behind; when they outnumber the leases, it is time to start over without them.
+    /// Returns true if the superseded timers that renewals leave behind far outnumber the leases, so that the heap
+    /// should be rebuilt.
     private static func isCrowded(_ alarms: Heap<Alarm>, _ count: Int) -> Bool {
         alarms.count > 64 + 4 * count
     }

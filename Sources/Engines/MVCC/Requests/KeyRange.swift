@@ -4,9 +4,9 @@ package struct KeyRange: Hashable, Sendable {
     package enum End: Hashable, Sendable {
         /// The range is the one key `start`.
         case single
-        /// Before this key.
+        /// The range ends before this key.
         case before([UInt8])
-        /// Nowhere.
+        /// The range has no upper bound.
         case unbounded
     }
 
@@ -15,7 +15,7 @@ package struct KeyRange: Hashable, Sendable {
     /// The upper bound.
     package var end: End
 
-    /// The range that etcd's pair (`key`, `range_end`) means: no end is the one key, "\0" is everything from it on.
+    /// Creates a range from etcd's `key` and `range_end`: an empty end means the single key, "\0" all keys from it on.
     package init(key: [UInt8], rangeEnd: [UInt8]) {
         self.start = key
         self.end =
@@ -26,14 +26,14 @@ package struct KeyRange: Hashable, Sendable {
             }
     }
 
-    /// The one key.
+    /// Creates the range of a single key.
     package init(key: [UInt8]) {
         self.init(key: key, rangeEnd: [])
     }
 
     /// All keys that begin with a prefix.
     package init(prefix: [UInt8]) {
-        // The end is the prefix with its last byte that can grow grown; if none can, there is no end.
+        // To get the end, increment the prefix's last byte below 0xFF. Without such a byte there is no end.
         var end = prefix
         while end.last == .max { end.removeLast() }
         if let last = end.popLast() { end.append(last + 1) }

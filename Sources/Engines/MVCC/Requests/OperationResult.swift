@@ -5,7 +5,7 @@ package indirect enum OperationResult: Hashable, Sendable {
     case delete(count: Int64, previous: [KeyValue], revision: Int64)
     case transaction(succeeded: Bool, results: [OperationResult], revision: Int64)
 
-    /// The store's revision after it.
+    /// The store's revision after the operation.
     package var revision: Int64 {
         switch self {
         case .range(let result): result.revision

@@ -1,6 +1,6 @@
 /// A read of a range, with all of etcd's options.
 package struct RangeQuery: Hashable, Sendable {
-    /// By what the result is sorted. The numbers are etcd's.
+    /// The field by which the result is sorted. The raw values are etcd's.
     package enum SortTarget: Int32, Sendable {
         case key = 0
         case version = 1
@@ -9,7 +9,7 @@ package struct RangeQuery: Hashable, Sendable {
         case value = 4
     }
 
-    /// In which direction it is sorted. The numbers are etcd's.
+    /// The sort direction. The raw values are etcd's.
     package enum SortOrder: Int32, Sendable {
         case none = 0
         case ascending = 1
@@ -24,11 +24,11 @@ package struct RangeQuery: Hashable, Sendable {
     package var bytesMax = Int.max
     /// True if the count includes the keys that the read did not reach. Not written to the log.
     package var countsAll = true
-    /// As of which revision; 0 means the newest.
+    /// The revision to read at; 0 means the newest.
     package var revision: Int64 = 0
-    /// By what to sort.
+    /// The field to sort by.
     package var sortTarget = SortTarget.key
-    /// In which direction.
+    /// The sort direction.
     package var sortOrder = SortOrder.none
     /// True to omit the values.
     package var keysOnly = false
@@ -54,7 +54,7 @@ package struct RangeQuery: Hashable, Sendable {
             || self.maxCreateRevision != 0
     }
 
-    /// etcd sorts upwards when only a target is named; keys come sorted anyway.
+    /// The sorting that is needed. As in etcd, a target without an order sorts ascending; keys are already sorted.
     var effectiveOrder: SortOrder {
         switch (self.sortOrder, self.sortTarget) {
         case (.none, .key), (.ascending, .key): .none

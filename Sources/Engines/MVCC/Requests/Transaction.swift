@@ -1,4 +1,4 @@
-/// "If all of these hold, do these, else do those", as one change with one revision.
+/// An etcd transaction: runs `success` if all comparisons hold and `failure` otherwise, atomically at one revision.
 package struct Transaction: Hashable, Sendable {
     /// The conditions.
     package var comparisons: [Comparison]

@@ -13,12 +13,12 @@ package struct WatchWindow: Sendable {
     private var weight = 0
     private let weightMax: Int
     private let countMax: Int
-    /// Every change with a revision from here on is in the window.
+    /// The revision from which the window holds every change.
     package private(set) var firstRevision: Int64
-    /// The newest revision, whether it is in the window or was before it.
+    /// The store's newest revision, even if the window holds no change for it.
     package private(set) var currentRevision: Int64
 
-    /// A window on a store that stands at `currentRevision`.
+    /// Creates an empty window for a store at `currentRevision`.
     package init(currentRevision: Int64, weightMax: Int, countMax: Int) {
         self.currentRevision = currentRevision
         self.firstRevision = currentRevision + 1
@@ -26,7 +26,7 @@ package struct WatchWindow: Sendable {
         self.countMax = countMax
     }
 
-    /// Adds the changes of a revision, between which and the last there were none; drops the oldest that no longer fit.
+    /// Adds the changes of the next revision that has any, and drops the oldest changes that no longer fit.
     package mutating func append(_ events: [ChangeEvent], revision: Int64) {
         precondition(revision > self.currentRevision, "revision \(revision) after \(self.currentRevision)")
         let weight = events.reduce(0) { $0 + $1.weight }
@@ -40,13 +40,13 @@ package struct WatchWindow: Sendable {
         precondition(!self.steps.isEmpty || self.weight == 0, "no events weigh \(self.weight) at \(revision)")
     }
 
-    /// Takes note that nothing changed up to a revision.
+    /// Records that nothing changed up to a revision.
     package mutating func advance(to revision: Int64) {
         self.currentRevision = max(self.currentRevision, revision)
     }
 
-    /// The changes in `range` from `start` on, up to a weight, always whole revisions; nil when `start` is before
-    /// the window. `next` is the revision to go on from.
+    /// Returns the changes in `range` from `start` on, up to `weightMax` but always whole revisions; nil if `start` is
+    /// before the window. `next` is the revision to resume from.
     package func changes(
         from start: Int64,
         in range: KeyRange,

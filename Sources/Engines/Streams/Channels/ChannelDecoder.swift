@@ -1,9 +1,9 @@
 internal import FoundationEssentials
 package import NIOCore
 
-/// Takes messages of a channel protocol apart. Binary messages pass through piece by piece; base64 ones are collected.
+/// Decodes the messages of a channel protocol. Binary messages pass through in pieces; base64 messages are buffered.
 package struct ChannelDecoder: Sendable {
-    /// Bytes of one base64 message.
+    /// The maximum size of one base64 message.
     private static let encodedBytesMax = 1 << 20
 
     private let subprotocol: ChannelProtocol
@@ -14,7 +14,7 @@ package struct ChannelDecoder: Sendable {
         self.subprotocol = subprotocol
     }
 
-    /// The events of one piece of a message.
+    /// Decodes one piece of a message and returns the resulting event, if any.
     package mutating func receive(
         _ piece: ByteBuffer,
         begins: Bool,

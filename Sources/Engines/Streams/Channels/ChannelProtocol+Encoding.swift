@@ -5,7 +5,7 @@ extension ChannelProtocol {
     /// Kubernetes copies streams in pieces of this size, and some clients refuse messages that are much larger.
     private static let payloadBytesMax = 32 * 1024
 
-    /// The frames that carry bytes on a channel: one message, or several where they are many.
+    /// Encodes bytes for a channel as one WebSocket message, or as several if the payload is large.
     package func encode(channel: UInt8, _ payload: ByteBuffer, mask: UInt32? = nil) -> ByteBuffer {
         guard payload.readableBytes > Self.payloadBytesMax else {
             return self.frame(channel: channel, payload, mask: mask)
@@ -31,7 +31,7 @@ extension ChannelProtocol {
         return WebSocketFrame.encode(.text, message, mask: mask)
     }
 
-    /// The frame that closes a channel; nil before version 5, which cannot.
+    /// Encodes the frame that closes a channel; nil before version 5, which added this feature.
     package func encodeClose(of channel: UInt8, mask: UInt32? = nil) -> ByteBuffer? {
         guard self.version >= 5 else { return nil }
         let message = ByteBuffer(bytes: [Channel.close.rawValue, channel])

@@ -9,13 +9,13 @@ package struct ChannelProtocol: Hashable, Sendable {
         /// The channel for the command's exit status.
         case status = 3
         case resize = 4
-        /// Version 5: closes the channel whose number is the message.
+        /// The channel for close messages in version 5. The payload is the number of the channel to close.
         case close = 255
     }
 
-    /// 1 to 5. Below 4 the status is plain text; from 5 on a channel can be closed alone (KEP-4006).
+    /// The version, 1 to 5. Below 4 the status is plain text; from 5 on a single channel can be closed (KEP-4006).
     package var version: Int
-    /// Messages are text: a digit and base64.
+    /// True if messages are text: a digit for the channel, followed by base64.
     package var isBase64: Bool
 
     package init(version: Int, isBase64: Bool = false) {
@@ -23,7 +23,7 @@ package struct ChannelProtocol: Hashable, Sendable {
         self.isBase64 = isBase64
     }
 
-    /// The subprotocol of a name; nil for one that is not known.
+    /// Parses a subprotocol name; nil if it is unknown.
     package init?(name: String) {
         switch name {
         case "", "channel.k8s.io": self.init(version: 1)
@@ -35,7 +35,7 @@ package struct ChannelProtocol: Hashable, Sendable {
         }
     }
 
-    /// The name by which a handshake asks for it.
+    /// The subprotocol's name in the WebSocket handshake.
     package var name: String {
         let base = self.isBase64 ? "base64.channel.k8s.io" : "channel.k8s.io"
         return self.version == 1 ? base : "v\(self.version).\(base)"

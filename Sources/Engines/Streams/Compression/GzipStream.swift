@@ -1,18 +1,18 @@
 internal import CZlib
 package import NIOCore
 
-/// A gzip stream (RFC 1952) that is made piece by piece, quickly rather than small: at level 1.
+/// An incremental gzip compressor (RFC 1952). It uses level 1, which favors speed over size.
 package struct GzipStream: ~Copyable {
     private static let pieceBytes = 64 * 1024
 
-    // zlib's state points back at it: it may not move.
+    // zlib's state holds a pointer to the stream, so the stream must not move.
     private let stream: UnsafeMutablePointer<z_stream>
 
     /// An empty stream.
     package init() {
         self.stream = .allocate(capacity: 1)
         self.stream.initialize(to: z_stream())
-        // It fails for want of memory alone.
+        // Initialization fails only if memory runs out.
         precondition(martlet_gzip_init(self.stream, 1) == Z_OK, "zlib can be set up")
     }
 
@@ -21,7 +21,7 @@ package struct GzipStream: ~Copyable {
         self.stream.deallocate()
     }
 
-    /// Takes more bytes in. Returns what is ready by now of the stream, which may be nothing.
+    /// Compresses more bytes and returns the output that is ready so far, which may be empty.
     package mutating func compress(_ bytes: ByteBuffer) -> ByteBuffer {
         var output = ByteBuffer()
         output.reserveCapacity(bytes.readableBytes / 4)
@@ -29,7 +29,7 @@ package struct GzipStream: ~Copyable {
         return output
     }
 
-    /// The rest of the stream.
+    /// Ends the stream and returns the remaining output.
     package consuming func finish() -> ByteBuffer {
         var output = ByteBuffer()
         self.deflate(ByteBuffer(), into: &output, flush: Z_FINISH)

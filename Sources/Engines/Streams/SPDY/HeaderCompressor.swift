@@ -8,7 +8,7 @@ struct HeaderCompressor: ~Copyable {
     init() {
         self.stream = .allocate(capacity: 1)
         self.stream.initialize(to: z_stream())
-        // Neither fails but for want of memory or on a level that does not exist.
+        // These calls fail only if memory runs out or the level is invalid.
         precondition(martlet_deflate_init(self.stream, Z_BEST_COMPRESSION) == Z_OK, "zlib can be set up")
         let dictionary = SPDYDictionary.bytes
         let result = deflateSetDictionary(self.stream, dictionary, UInt32(dictionary.count))

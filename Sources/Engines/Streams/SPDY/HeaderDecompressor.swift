@@ -1,9 +1,9 @@
 internal import CZlib
 internal import NIOCore
 
-/// The receiving half of a session's header compression. What a block unfolds to is bounded, however small it came.
+/// The receiving half of a session's header compression. It limits the decompressed size of each block.
 struct HeaderDecompressor: ~Copyable {
-    /// Bytes of one block's fields.
+    /// The maximum decompressed size of one header block.
     static let plainBytesMax = 64 * 1024
 
     private let stream: UnsafeMutablePointer<z_stream>

@@ -2,14 +2,14 @@ package import NIOCore
 
 /// An event from the peer of a SPDY session.
 package enum SPDYEvent: Hashable, Sendable {
-    /// It has opened a stream; `ends`: and sends nothing on it.
+    /// The peer opened a stream. `ends` is true if it will send no data on it.
     case opened(UInt32, SPDYHeaders, ends: Bool)
-    /// It has answered a stream that this side opened.
+    /// The peer replied to a stream that this side opened.
     case replied(UInt32, SPDYHeaders, ends: Bool)
-    /// Bytes of a stream; `ends`: the last ones.
+    /// Data on a stream. `ends` is true for the last bytes.
     case data(UInt32, ByteBuffer, ends: Bool)
-    /// It has given a stream up, or has lost it by sending after its end.
+    /// The peer reset a stream, or this side reset it because the peer sent data after its end.
     case reset(UInt32, status: UInt32)
-    /// It opens no more streams and takes none.
+    /// The peer sent GOAWAY: it neither opens nor accepts more streams.
     case goAway
 }

@@ -29,7 +29,7 @@ enum SPDYFrame {
         /// Nil for a frame of a kind that this side does not know, which is skipped.
         var kind: Kind?
         var isData = false
-        /// Of a data frame.
+        /// The stream ID of a data frame.
         var stream: UInt32 = 0
         var flags: UInt8
         var length: Int
@@ -39,7 +39,7 @@ enum SPDYFrame {
     static let version: UInt16 = 3
     static let endFlag: UInt8 = 1
 
-    /// The head of a frame; nil when it is not all here.
+    /// Reads a frame header; nil if it is incomplete.
     static func head(_ bytes: inout ByteBuffer) throws(SPDYError) -> Head? {
         let start = bytes.readerIndex
         guard let first: UInt32 = bytes.getInteger(at: start), let second: UInt32 = bytes.getInteger(at: start + 4)

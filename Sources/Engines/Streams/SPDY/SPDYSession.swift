@@ -1,10 +1,9 @@
 package import NIOCore
 
-/// One side of a SPDY/3.1 session as a machine: bytes in, events out; calls in, bytes out.
+/// A state machine for one side of a SPDY/3.1 session: it turns received bytes into events, and calls into bytes.
 ///
-/// The peers that Kubernetes has (its clients and its runtimes) neither send nor heed WINDOW_UPDATE, so this side does
-/// not either: what holds a sender back is that its connection is not read. What was not asked for is answered on the
-/// spot, in `takeOutput()`.
+/// Kubernetes clients and runtimes neither send nor obey WINDOW_UPDATE, so this side does not either. The only
+/// backpressure is to stop reading the connection. Automatic replies to the peer are queued for `takeOutput()`.
 package struct SPDYSession: ~Copyable {
     /// The endpoint's role: clients open odd stream IDs, servers even ones.
     package enum Role: Sendable {
@@ -17,9 +16,9 @@ package struct SPDYSession: ~Copyable {
         var isRemoteOver = false
     }
 
-    /// Bytes of one control frame.
+    /// The maximum size of one control frame.
     static let controlBytesMax = 64 * 1024
-    /// Bytes of data in one frame that this side sends.
+    /// The maximum payload of a data frame that this side sends.
     private static let dataBytesMax = 0xff_ffff
 
     private let role: Role
@@ -86,7 +85,7 @@ package struct SPDYSession: ~Copyable {
         self.output.writeImmutableBuffer(block)
     }
 
-    /// Sends bytes of a stream; `ends`: the last ones. On a stream that is over for this side nothing is sent.
+    /// Sends data on a stream; `ends` marks the last bytes. Does nothing if this side has already ended the stream.
     package mutating func send(_ id: UInt32, _ bytes: ByteBuffer, ends: Bool = false) {
         guard let stream = self.streams[id], !stream.isLocalOver else { return }
         var bytes = bytes
@@ -104,19 +103,19 @@ package struct SPDYSession: ~Copyable {
         if ends { self.end(id, isLocal: true) }
     }
 
-    /// Gives a stream up.
+    /// Resets a stream with the status CANCEL.
     package mutating func cancel(_ id: UInt32) {
         guard self.streams.removeValue(forKey: id) != nil else { return }
         self.writeReset(id, .cancel)
     }
 
-    /// Asks for a sign of life.
+    /// Sends a PING.
     package mutating func ping(_ number: UInt32) {
         SPDYFrame.write(.ping, length: 4, to: &self.output)
         self.output.writeInteger(number &* 2 &+ (self.role == .client ? 1 : 2))
     }
 
-    /// Announces the end; `isError`: because the peer broke the protocol.
+    /// Sends GOAWAY. `isError` means that the peer violated the protocol.
     package mutating func goAway(isError: Bool = false) {
         SPDYFrame.write(.goAway, length: 8, to: &self.output)
         self.output.writeInteger(self.lastRemote)
@@ -137,8 +136,8 @@ package struct SPDYSession: ~Copyable {
 
     // MARK: Receiving
 
-    /// Takes what came and returns what it means. After an error the session is of no more use; `goAway(isError:)` may
-    /// still tell the peer.
+    /// Processes received bytes and returns the events. After an error the session is unusable, except that
+    /// `goAway(isError:)` can still notify the peer.
     package mutating func receive(_ bytes: ByteBuffer) throws(SPDYError) -> [SPDYEvent] {
         self.pending.writeImmutableBuffer(bytes)
         var events: [SPDYEvent] = []
@@ -186,7 +185,7 @@ package struct SPDYSession: ~Copyable {
         let isKnown = stream?.isRemoteOver == false
         let ends = head.flags & SPDYFrame.endFlag != 0
         self.data = (head.stream, head.length, ends, isKnown)
-        // Of a stream that was given up bytes may still be on their way.
+        // Data may still be in flight for a stream that was reset.
         guard stream?.isRemoteOver == true else { return }
         // RST_STREAM closes the stream for its sender, too (SPDY/3 §2.4.2).
         self.writeReset(head.stream, .streamAlreadyClosed)
@@ -201,7 +200,7 @@ package struct SPDYSession: ~Copyable {
         let isOver = count == data.rest
         self.data?.rest -= count
         if isOver { self.data = nil }
-        // It may have been cancelled in the middle of the frame.
+        // The stream may have been cancelled in the middle of the frame.
         guard data.isKnown, self.streams[data.stream] != nil else { return true }
         let ends = isOver && data.ends
         if count > 0 || ends { events.append(.data(data.stream, piece, ends: ends)) }
@@ -226,7 +225,7 @@ package struct SPDYSession: ~Copyable {
             if ends { self.end(id, isLocal: false) }
         case .headers:
             let id = try Self.integer(&body) & 0x7fff_ffff
-            // Nobody reads these fields; the compression's state must follow all the same.
+            // The fields are unused, but must be decompressed to keep the zlib state in sync.
             _ = try self.decompressor.decompress(body)
             guard flags & SPDYFrame.endFlag != 0, self.streams[id]?.isRemoteOver == false else { return }
             events.append(.data(id, ByteBuffer(), ends: true))
@@ -238,7 +237,7 @@ package struct SPDYSession: ~Copyable {
             events.append(.reset(id, status: status))
         case .ping:
             let number = try Self.integer(&body)
-            // The answer to a ping of this side's own bears this side's parity.
+            // A ping with this side's parity is the reply to one that this side sent.
             guard (number % 2 == 1) == (self.role == .server) else { return }
             SPDYFrame.write(.ping, length: 4, to: &self.output)
             self.output.writeInteger(number)

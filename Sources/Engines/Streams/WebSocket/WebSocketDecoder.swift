@@ -1,7 +1,7 @@
 package import NIOCore
 
-/// Reads the frames of one side of a WebSocket connection (RFC 6455 §5). Holds at most one frame's head or one control
-/// frame; the payload of messages goes out as it comes.
+/// Decodes the frames from one side of a WebSocket connection (RFC 6455 §5). It buffers at most one frame header or one
+/// control frame; message payloads are passed on as they arrive.
 package struct WebSocketDecoder: Sendable {
     /// The sender of the frames: a client masks them, a server does not.
     package enum Sender: Sendable {
@@ -28,7 +28,7 @@ package struct WebSocketDecoder: Sendable {
         self.sender = sender
     }
 
-    /// Takes what came and returns what it means. After a close frame nothing counts any more.
+    /// Processes received bytes and returns the events. Everything after a close frame is ignored.
     package mutating func receive(_ bytes: ByteBuffer) throws(WebSocketError) -> [WebSocketEvent] {
         guard !self.isClosed else { return [] }
         self.pending.writeImmutableBuffer(bytes)
@@ -89,7 +89,7 @@ package struct WebSocketDecoder: Sendable {
         }
     }
 
-    /// The head of the next frame; nil when it is not all here.
+    /// Reads the next frame header; nil if it is incomplete.
     private mutating func head() throws(WebSocketError) -> Payload? {
         let start = self.pending.readerIndex
         guard let first: UInt8 = self.pending.getInteger(at: start),
@@ -118,7 +118,7 @@ package struct WebSocketDecoder: Sendable {
         return Payload(opcode: opcode, isFinal: isFinal, mask: mask, length: length, begins: begins)
     }
 
-    /// The payload's length and how many more bytes tell it.
+    /// Returns the payload length and the size of the extended length field.
     private func length(_ short: UInt8, at index: Int) throws(WebSocketError) -> (UInt64, Int)? {
         switch short {
         case 126:

@@ -21,7 +21,7 @@ package enum WebSocketFrame {
     /// Control frames hold no more than this (RFC 6455 §5.5).
     static let controlBytesMax = 125
 
-    /// A frame that is a whole message, or a control frame. A client gives a mask, a server none.
+    /// Encodes a whole message or a control frame as one frame. A client passes a mask; a server does not.
     package static func encode(_ opcode: Opcode, _ payload: ByteBuffer, mask: UInt32? = nil) -> ByteBuffer {
         let count = payload.readableBytes
         precondition(!opcode.isControl || count <= Self.controlBytesMax, "\(opcode) frame of \(count) bytes")
@@ -57,7 +57,7 @@ package enum WebSocketFrame {
     /// Masks or unmasks a piece of a payload that begins `offset` bytes after the payload does (RFC 6455 §5.3).
     static func mask(_ bytes: inout ByteBuffer, _ key: UInt32, offset: Int) {
         let shift = UInt32(offset % 4) * 8
-        // The key's first byte is its most significant one; turned so that it fits where this piece begins.
+        // The key's first byte is its most significant one. Rotate the key to line up with the start of this piece.
         let turned = shift == 0 ? key : key << shift | key >> (32 - shift)
         let wide = UInt64(turned) << 32 | UInt64(turned)
         bytes.withUnsafeMutableReadableBytes { raw in

@@ -1,7 +1,7 @@
 internal import Crypto
 internal import FoundationEssentials
 
-/// The key and its answer by which both sides of a handshake know that they mean WebSocket (RFC 6455 §4).
+/// The `Sec-WebSocket-Key` and `Sec-WebSocket-Accept` values of the opening handshake (RFC 6455 §4).
 package enum WebSocketHandshake {
     private static let suffix = "258EAFA5-E914-47DA-95CA-C5AB0DC85B11"
 

@@ -1,8 +1,8 @@
 package import KubernetesAPI
 internal import Wire
 
-/// A kind that a definition adds to what the server serves, in the version by which its objects are followed: as
-/// their metadata, for more of them cannot be read here.
+/// A resource that a CRD adds to the API, in the version that informers watch. Only its objects' metadata is watched,
+/// because this client cannot decode more of them.
 package struct CustomResource: Hashable, Sendable {
     /// The group, version and resource to request.
     package let resource: GroupVersionResource
@@ -11,7 +11,7 @@ package struct CustomResource: Hashable, Sendable {
     /// True if the resource is namespaced.
     package let isNamespaced: Bool
 
-    /// Nil while nothing is served by the definition.
+    /// Returns nil if the CRD is not established or serves no version.
     init?(_ definition: APIExtensionsV1.CustomResourceDefinition) {
         let served = definition.spec.versions.filter(\.served).map(\.name)
         guard definition.isTrue("Established"), let version = served.min(by: { VersionName($0) < VersionName($1) })

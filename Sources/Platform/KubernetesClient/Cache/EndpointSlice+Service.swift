@@ -2,7 +2,7 @@ package import KubernetesAPI
 internal import Wire
 
 extension DiscoveryV1.EndpointSlice {
-    /// The Service that it is of; nil without the label.
+    /// The Service that the slice belongs to; nil if it lacks the service name label.
     package var service: ObjectKey? {
         let metadata = self.metadata
         return metadata.labels[Self.serviceNameLabel].map { ObjectKey(namespace: metadata.namespace, name: $0) }

@@ -28,7 +28,7 @@ package struct Informer<T: TypedMessage>: Sendable {
         self.read { $0.objects(by: index.name, value).map(T.init(underlying:)) }
     }
 
-    /// Asks to be told of changes, with the object as it was and as it is. Before the informers run.
+    /// Registers a handler that gets the old and the new object of each change. Call it before the informers run.
     package func onChange(_ handler: @escaping @Sendable (_ old: T?, _ new: T?) -> Void) {
         self.informers.onChange(self.scope) { change in
             handler(change.old.map(T.init(underlying:)), change.new.map(T.init(underlying:)))

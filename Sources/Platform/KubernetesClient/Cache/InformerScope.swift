@@ -4,11 +4,11 @@ package import KubernetesAPI
 package struct InformerScope: Hashable, Sendable {
     /// The watched resource.
     package var resource: GroupVersionResource
-    /// Nil for all namespaces.
+    /// The watched namespace; nil for all namespaces.
     package var namespace: String?
-    /// Only objects with labels that match; empty: all.
+    /// The label selector; empty selects all objects.
     package var labelSelector = ""
-    /// Only objects with fields that match; empty: all.
+    /// The field selector; empty selects all objects.
     package var fieldSelector = ""
 
     /// Describes a scope.

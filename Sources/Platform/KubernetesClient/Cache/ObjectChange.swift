@@ -14,10 +14,10 @@ package struct ObjectChange: Hashable, Sendable {
         self.new = new
     }
 
-    /// The object as it was last.
+    /// The new object, or the old one after a deletion.
     package var latest: Message? { self.new ?? self.old }
 
-    /// The metadata of the object as it was last.
+    /// The metadata of `latest`.
     package var metadata: MetaV1.ObjectMeta {
         guard let latest = self.latest else { return MetaV1.ObjectMeta() }
         return latest[1]

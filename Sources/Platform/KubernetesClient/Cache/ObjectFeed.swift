@@ -4,12 +4,12 @@ package import KubernetesAPI
 package import Logging
 package import Wire
 
-/// A list and watch without a cache, for a reader that keeps a digest of each object in a form of its own: where the
-/// objects are too many to hold, or are custom resources, of which informers have only the metadata.
+/// A list and watch without a cache, for a reader that keeps its own digest of each object. Use it if the objects are
+/// too many to hold, or are custom resources, of which informers have only the metadata.
 package struct ObjectFeed<Digest: Sendable>: Sendable {
     /// A change to the collection.
     package enum Change: Sendable {
-        /// A list: these are all there are. A resource that is not served has none.
+        /// The complete list, which replaces all earlier objects. It is empty if the resource is not served.
         case replace([Digest])
         case upsert(Digest)
         /// The last state of a deleted object.
@@ -80,7 +80,7 @@ package struct ObjectFeed<Digest: Sendable>: Sendable {
         }
     }
 
-    /// Tells `handle` of a list, then of every change in order, until cancelled.
+    /// Passes the list and then every change to `handle`, in order, until cancelled.
     package func run(clock: any WallClock, seed: UInt64, logger: Logger, handle: (Change) -> Void) async throws {
         var reflector = Reflector(seed: seed)
         while true {

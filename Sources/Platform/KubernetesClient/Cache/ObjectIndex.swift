@@ -1,7 +1,7 @@
 internal import KubernetesAPI
 package import Wire
 
-/// A way to find objects by what they say: a name, and a function from an object to the values it is found by.
+/// A cache index: a name, and a function that returns an object's index values.
 package struct ObjectIndex: Sendable {
     /// The index name used in lookups.
     package let name: String
@@ -14,25 +14,25 @@ package struct ObjectIndex: Sendable {
         self.values = values
     }
 
-    /// By namespace.
+    /// Indexes objects by namespace.
     package static let namespace = ObjectIndex("namespace") { message in
         let metadata: MetaV1.ObjectMeta = message[1]
         return [metadata.namespace]
     }
 
-    /// By the uid of every owner.
+    /// Indexes objects by the UID of each owner.
     package static let owner = ObjectIndex("owner") { message in
         let metadata: MetaV1.ObjectMeta = message[1]
         return metadata.ownerReferences.map(\.uid)
     }
 
-    /// By the object's own uid.
+    /// Indexes objects by their own UID.
     package static let uid = ObjectIndex("uid") { message in
         let metadata: MetaV1.ObjectMeta = message[1]
         return [metadata.uid]
     }
 
-    /// Pods by the node they are bound to; "" for those that are not.
+    /// Indexes pods by the node that they are bound to; "" for unbound pods.
     package static let nodeName = ObjectIndex("nodeName") { message in
         message.schema == CoreV1.Pod.schema ? [CoreV1.Pod(underlying: message).spec.nodeName] : []
     }

@@ -3,7 +3,7 @@ internal import Wire
 
 /// The name of an object within its resource.
 package struct ObjectKey: Hashable, Sendable, Comparable {
-    /// Empty for objects outside of namespaces.
+    /// The namespace; empty for cluster-scoped objects.
     package var namespace: String
     /// Unique within the namespace.
     package var name: String

@@ -2,9 +2,9 @@ internal import HashTreeCollections
 internal import KubernetesAPI
 package import Wire
 
-/// The objects of one resource as last seen, with indexes. A value: who holds a copy sees no change.
+/// The cached objects of one resource, with indexes. It is a value type, so a copy is an unchanging snapshot.
 package struct ObjectStore: Sendable {
-    // Trees, so that a write beside a snapshot copies one path and not every entry.
+    // Persistent trees let a write copy one path, not every entry, while a snapshot exists.
     private var objects = TreeDictionary<ObjectKey, Message>()
     private var indexes: [ObjectIndex]
     private var tombstones = Tombstones()
@@ -48,10 +48,10 @@ package struct ObjectStore: Sendable {
         for (key, object) in self.objects { self.move(key, in: index.name, from: [], to: index.values(object)) }
     }
 
-    /// Takes an object over as it is now; nil when nothing is new about it.
+    /// Adds or updates an object. Returns nil if nothing changed.
     ///
-    /// Views of the past are passed over: what this process wrote itself is in the store before the watch tells of it,
-    /// and what came before that write may still be on its way.
+    /// Stale versions are ignored: this process's own writes reach the store before the watch reports them, and older
+    /// events may still be on their way.
     package mutating func upsert(_ object: Message) -> ObjectChange? {
         let metadata: MetaV1.ObjectMeta = object[1]
         let key = ObjectKey(metadata)
@@ -67,8 +67,8 @@ package struct ObjectStore: Sendable {
         return old == object ? nil : ObjectChange(old: old, new: object)
     }
 
-    /// Forgets an object; nil when there was none, or a newer one.
-    /// - Parameter final: the object's last state, which says more than the last one seen.
+    /// Removes an object. Returns nil if the store has none, or has a newer version.
+    /// - Parameter final: the object's final state, which may be newer than the cached one.
     package mutating func remove(_ key: ObjectKey, final: Message? = nil) -> ObjectChange? {
         let end = final.flatMap(Self.version)
         if let end { self.tombstones.insert(key, at: end) }
@@ -79,8 +79,8 @@ package struct ObjectStore: Sendable {
         return ObjectChange(old: final ?? old, new: nil)
     }
 
-    /// Forgets an object that this process deleted, before the watch tells of it. Another object may have its name by
-    /// now: only the one with this uid is forgotten.
+    /// Removes an object that this process deleted, before the watch reports it. The UID must match, because another
+    /// object may have the name by now.
     package mutating func removeDeleted(_ key: ObjectKey, uid: String) -> ObjectChange? {
         let metadata: MetaV1.ObjectMeta? = self.objects[key].map { $0[1] }
         guard metadata?.uid == uid, let change = self.remove(key) else { return nil }
@@ -88,8 +88,8 @@ package struct ObjectStore: Sendable {
         return change
     }
 
-    /// Makes `objects`, a list of this version, all there is; what was written after it stays. Returns what that
-    /// changed: first what is gone, then the rest, in order of names.
+    /// Replaces the contents with a list taken at `resourceVersion`, keeping objects written after it. Returns the
+    /// changes: first the deletions, then the rest, in name order.
     package mutating func replace(_ objects: [Message], resourceVersion: String = "") -> [ObjectChange] {
         let listed = ResourceVersion(resourceVersion)
         self.tombstones.removeAll(through: listed)
@@ -109,7 +109,7 @@ package struct ObjectStore: Sendable {
         return changes
     }
 
-    /// Forgets the deletions that were known at the previous call, which must be longer ago than any request takes.
+    /// Forgets the deletions that were known at the previous call. Calls must be further apart than any request takes.
     package mutating func forgetOldDeletions() { self.tombstones.beginGeneration() }
 
     private static func version(of object: Message) -> ResourceVersion? {
@@ -140,10 +140,10 @@ package struct ObjectStore: Sendable {
 }
 
 extension ObjectStore {
-    /// The versions at which objects went: what is older is a view of the past, be it an event of the watch after this
-    /// process's own deletion, or the answer to its own write after the watch has told of the end.
+    /// The resource versions at which objects were deleted. Older versions are stale: a watch event that arrives after
+    /// this process's own deletion, or the response to its own write that arrives after the watch reported a deletion.
     private struct Tombstones {
-        /// Deletions that are remembered at least; no answer to a write is so late that more came in between.
+        /// The minimum number of deletions remembered. No response to a write is so late that more happen meanwhile.
         private static let generationMax = 4096
 
         private var recent = TreeDictionary<ObjectKey, ResourceVersion>()

@@ -1,11 +1,11 @@
 package import Core
 package import Wire
 
-/// Keeps a copy of a collection up to date: lists it, then watches it from there. A pure machine: `next` says what to
-/// do, the other methods tell it what came of that.
+/// A pure state machine that keeps a cache up to date by listing a collection and then watching it. `next` returns the
+/// action to take, and the other methods report its result.
 ///
-/// Transitions: listing → watching → (the watch ends) watching again → (410: history is gone) listing. Every failure is
-/// followed by a pause, the longer the more of them come in a row.
+/// Transitions: listing → watching → (the watch ends) watching again → (410: history is gone) listing. Failures are
+/// followed by a pause with exponential backoff.
 package struct Reflector: Sendable {
     /// The reflector's next action.
     package enum Step: Hashable, Sendable {
@@ -13,7 +13,7 @@ package struct Reflector: Sendable {
         case list
         /// Watch the collection from this version on; call `received` for every event, then `watchEnded` or `failed`.
         case watch(resourceVersion: String)
-        /// Nothing before this moment.
+        /// Wait until this time.
         case pause(until: Instant)
     }
 
@@ -27,7 +27,7 @@ package struct Reflector: Sendable {
     static let baseDelay = Duration.milliseconds(100)
     /// The longest pause.
     static let maxDelay = Duration.seconds(30)
-    /// A watch shorter than this did not work, even if it ended well.
+    /// A watch that ends sooner than this counts as a failure, even without an error.
     static let watchDurationMin = Duration.seconds(1)
 
     /// The version to watch from; nil when the collection has to be listed.
@@ -37,7 +37,7 @@ package struct Reflector: Sendable {
     private var watchStart: Instant?
     private var random: SeededGenerator
 
-    /// The copy has been complete once.
+    /// True once the first list has succeeded.
     package private(set) var hasSynced = false
 
     /// - Parameter seed: decides by how much pauses vary, so that many clients do not come back at the same moment.
@@ -56,14 +56,14 @@ package struct Reflector: Sendable {
         return .watch(resourceVersion: version)
     }
 
-    /// The list is here and replaces the copy.
+    /// Records a successful list.
     package mutating func listed(resourceVersion: String) {
         self.resourceVersion = resourceVersion
         self.hasSynced = true
         self.failures = 0
     }
 
-    /// The watch reported an event; returns what it means for the copy.
+    /// Records a watch event and returns the update for the cache, if any.
     package mutating func received(_ event: WatchEvent<Message>) -> Update? {
         self.failures = 0
         switch event {
@@ -79,16 +79,16 @@ package struct Reflector: Sendable {
         }
     }
 
-    /// The watch ended as watches do, after a while.
+    /// Records that the watch ended without an error.
     package mutating func watchEnded(now: Instant) {
         if let start = self.watchStart, now - start < Self.watchDurationMin { self.pause(now: now) }
     }
 
-    /// The list or watch failed. `isExpired`: the server has forgotten the version, so that everything is listed anew.
+    /// Records a failed list or watch. `isExpired` means that the resource version is too old, which forces a relist.
     package mutating func failed(isExpired: Bool, now: Instant) {
         if isExpired {
             self.resourceVersion = nil
-            // The list that follows is the remedy; only a server that forgets at once is not worth hurrying for.
+            // Relist at once the first time; back off only if the new version expires immediately too.
             if self.failures == 0 {
                 self.failures = 1
                 return

@@ -1,9 +1,9 @@
-/// A resource version as a number. Versions of one server are compared as it counts them: later is greater.
+/// A resource version as a number. Among the versions of one server, a later one is greater.
 package struct ResourceVersion: Hashable, Sendable, Comparable {
     /// The number that the server gave.
     package var number: UInt64
 
-    /// Nil for versions of servers that do not count; they cannot be compared.
+    /// Returns nil unless the text is a positive integer; other versions cannot be compared.
     package init?(_ text: String) {
         guard let number = UInt64(text), number > 0 else { return nil }
         self.number = number

@@ -12,8 +12,8 @@ extension SharedInformers {
         var lastNumber: UInt64 = 0
     }
 
-    /// Asks for all custom resources to be watched, as their definitions come and go, and to be told of changes to
-    /// their objects. Before `run`.
+    /// Watches all custom resources, following CRDs as they are added and removed, and calls `handler` for changes to
+    /// their objects. Call it before `run`.
     package func onCustomChange(indexes: [ObjectIndex] = [], _ handler: @escaping CustomHandler) {
         let isFirst = self.state.withLock { state in
             defer {

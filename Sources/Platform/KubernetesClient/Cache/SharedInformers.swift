@@ -4,15 +4,15 @@ package import Logging
 internal import Synchronization
 package import Wire
 
-/// The informers of one process: one watch a resource, however many of its parts look at it.
+/// The informers of one process, with one watch per resource however many components use it.
 ///
-/// Ask for everything with `require` and `onChange`, then `run`. State: `Mutex`; handlers run after it is released,
-/// in the order of the changes of their resource.
+/// Register everything with `require` and `onChange`, then call `run`. State: `Mutex`; handlers run after the lock is
+/// released, in the order of their resource's changes.
 package final class SharedInformers: Sendable {
-    /// Told of every change to the objects of a scope.
+    /// A callback for every change to the objects of a scope.
     package typealias Handler = @Sendable (ObjectChange) -> Void
 
-    /// Told of every change to the objects of a custom resource.
+    /// A callback for every change to the objects of a custom resource.
     package typealias CustomHandler = @Sendable (GroupVersionResource, ObjectChange) -> Void
 
     /// Changes an object from the server before it is cached.
@@ -31,7 +31,7 @@ package final class SharedInformers: Sendable {
     /// The least time for which the cache remembers a deletion: several times the timeout of a request.
     private static let deletionMemory = Duration.seconds(240)
 
-    /// By which all is read.
+    /// The client for all lists and watches.
     package let client: KubernetesClient
     private let clock: any WallClock
     private let logger: Logger
@@ -49,7 +49,7 @@ package final class SharedInformers: Sendable {
         self.logger = logger
     }
 
-    /// Asks for a scope to be watched. Before `run`.
+    /// Registers a scope to be watched. Call it before `run`.
     package func require(_ scope: InformerScope, indexes: [ObjectIndex] = []) {
         self.state.withLock { state in
             state.scopes.insert(scope)
@@ -58,13 +58,13 @@ package final class SharedInformers: Sendable {
         }
     }
 
-    /// Asks to be told of changes. Before `run`.
+    /// Registers a handler for a scope's changes. Call it before `run`.
     package func onChange(_ scope: InformerScope, _ handler: @escaping Handler) {
         self.require(scope)
         self.state.withLock { $0.handlers[scope, default: []].append(handler) }
     }
 
-    /// Asks that only a part of each object be kept, which must have its name and version. Before `run`.
+    /// Sets a transform that trims each cached object; it must keep the name and version. Call it before `run`.
     package func transform(_ scope: InformerScope, by transform: @escaping Transform) {
         self.state.withLock { $0.transforms[scope] = transform }
     }
@@ -74,7 +74,7 @@ package final class SharedInformers: Sendable {
         return { $0 }
     }
 
-    /// The objects of a type, for whom one type is enough. Before `run`.
+    /// Registers a scope and returns a typed informer for it. Call it before `run`.
     package func informer<T: TypedMessage>(
         _ type: T.Type = T.self,
         namespace: String? = nil,
@@ -93,12 +93,12 @@ package final class SharedInformers: Sendable {
         return Informer(self, scope)
     }
 
-    /// Lends a snapshot of all caches. `body` runs outside the lock: changes come in meanwhile, and it sees none.
+    /// Calls `body` with a snapshot of all caches. It runs outside the lock and does not see later changes.
     package func withWorld<R: Sendable>(_ body: (borrowing World) -> R) -> R {
         body(self.state.withLock { $0.world })
     }
 
-    /// Every scope has been listed.
+    /// True once every scope has been listed.
     package var hasSynced: Bool { self.state.withLock { $0.unsynced.isEmpty } }
 
     /// Suspends until every scope has been listed, or the task is cancelled.
@@ -152,7 +152,7 @@ package final class SharedInformers: Sendable {
     }
 
     private func list(_ scope: InformerScope, _ reflector: inout Reflector) async {
-        // Once is enough: others do not wait for what cannot be listed.
+        // One attempt is enough: controllers must not wait for a resource that cannot be listed.
         defer { self.state.withLock { _ = $0.world.unlisted.remove(scope.resource) } }
         do {
             let options = ListOptions(labelSelector: scope.labelSelector, fieldSelector: scope.fieldSelector)
@@ -198,13 +198,13 @@ package final class SharedInformers: Sendable {
         }
     }
 
-    /// Takes over what this process wrote itself, without waiting for the watch to tell of it: decisions that follow
-    /// are made in its knowledge, so nothing is written twice.
+    /// Caches an object that this process wrote, without waiting for the watch. Later decisions then see the write, so
+    /// nothing is written twice.
     package func observe(written object: Message, in resource: GroupVersionResource) {
         self.apply(to: InformerScope(resource)) { $0.upsert(object) }
     }
 
-    /// Asks the server for an object, where the watch may not have told of its last change. From then on it is known.
+    /// Fetches an object from the server and caches it, for cases in which the watch may lag.
     /// - Returns: nil when there is no such object.
     package func refresh(_ key: ObjectKey, in resource: GroupVersionResource) async throws -> Message? {
         let options = ListOptions(fieldSelector: "metadata.name=\(key.name)")
@@ -213,7 +213,7 @@ package final class SharedInformers: Sendable {
         return found
     }
 
-    /// Takes over that an object, which this process deleted, is gone.
+    /// Removes an object that this process deleted from the cache, without waiting for the watch.
     package func observe(deleted key: ObjectKey, uid: String, in resource: GroupVersionResource) {
         self.apply(to: InformerScope(resource)) { $0.removeDeleted(key, uid: uid) }
     }

@@ -2,12 +2,12 @@ internal import HashTreeCollections
 package import KubernetesAPI
 package import Wire
 
-/// All that a process's informers have seen: what a controller decides from. A value: a copy of it does not change.
+/// A snapshot of all informer caches of a process, from which controllers decide. A copy does not change.
 package struct World: Sendable {
     private var stores = TreeDictionary<InformerScope, ObjectStore>()
-    /// The kinds that definitions add, in the order of the definitions' names.
+    /// The resources that CRDs add, sorted by CRD name.
     package private(set) var customResources: [CustomResource] = []
-    /// Custom resources whose objects are not in sight yet, though they soon may be.
+    /// The custom resources whose first list has not finished yet.
     package internal(set) var unlisted: Set<GroupVersionResource> = []
 
     /// A world without any store. Reading a resource that has no store finds nothing.
@@ -17,7 +17,7 @@ package struct World: Sendable {
     package subscript(scope: InformerScope) -> ObjectStore {
         get { self.stores[scope] ?? ObjectStore() }
         _modify {
-            // Taken out meanwhile, so that it is changed in place.
+            // Take the store out of the dictionary, so that it is modified in place without a copy.
             var store = self.stores.removeValue(forKey: scope) ?? ObjectStore()
             defer { self.stores[scope] = store }
             yield &store
@@ -47,14 +47,14 @@ package struct World: Sendable {
         (self.store(of: T.self)?.objects(by: index.name, value) ?? []).map(T.init(underlying:))
     }
 
-    /// Puts an object in: what tests build worlds with.
+    /// Inserts an object. Tests use it to build worlds.
     package mutating func insert(_ object: some TypedMessage, indexes: [ObjectIndex] = [.owner, .nodeName, .uid]) {
         guard let resource = type(of: object).resourceDefinition?.groupVersionResource else { return }
         if self.stores[InformerScope(resource)] == nil { self[resource] = ObjectStore(indexes: indexes) }
         _ = self[resource].upsert(object.underlying)
     }
 
-    /// Takes the custom resources from the definitions in sight.
+    /// Updates `customResources` from the cached CRDs.
     package mutating func readDefinitions() {
         self.customResources = self.list(APIExtensionsV1.CustomResourceDefinition.self).compactMap(CustomResource.init)
     }

@@ -2,17 +2,17 @@ internal import Core
 package import KubernetesAPI
 package import NIOCore
 
-/// One request to an API server, not yet a path and headers, so that a fake can answer it without parsing any.
+/// One request to an API server, in structured form, so that a fake server can answer it without parsing HTTP.
 package struct APIRequest: Sendable {
     /// The API verb.
     package var verb: APIVerb
     /// The target resource.
     package var resource: GroupVersionResource
-    /// Nil for resources without one, and for a list or watch over all namespaces.
+    /// The namespace; nil for cluster-scoped resources, and for a list or watch over all namespaces.
     package var namespace: String?
-    /// The object; nil where the request is about the collection.
+    /// The object's name; nil if the request is for the collection.
     package var name: String?
-    /// The part of the object, or what is asked of it: `status`, `binding`.
+    /// The subresource, such as `status` or `binding`.
     package var subresource: String?
     /// Query items in order, unescaped.
     package var query: [(name: String, value: String)] = []
@@ -22,7 +22,7 @@ package struct APIRequest: Sendable {
     package var accept: String?
     /// The media type of the body; nil: protobuf, or that of the patch.
     package var contentType: String?
-    /// The path of what is no resource.
+    /// The path of a non-resource request.
     private var fixedPath: String?
 
     /// Describes a request.
@@ -40,7 +40,7 @@ package struct APIRequest: Sendable {
         self.subresource = subresource
     }
 
-    /// Reads what is no resource, such as `/apis`.
+    /// Creates a GET request for a non-resource path, such as `/apis`.
     package init(path: String) {
         self.init(.get, GroupVersionResource(group: "", version: "", resource: ""))
         self.fixedPath = path
@@ -61,7 +61,7 @@ package struct APIRequest: Sendable {
 }
 
 extension APIRequest {
-    /// The request lasts as long as its client likes, as the API server's own rule has it.
+    /// True for long-running requests, which have no timeout. The rule is the API server's.
     var isLongRunning: Bool {
         self.verb == .watch || ["log", "exec", "attach", "portforward", "proxy"].contains(self.subresource)
     }

@@ -1,12 +1,12 @@
 /// Carries requests to an API server: over HTTP, or to a fake in the same process.
 package protocol APITransport: Sendable {
-    /// Sends a request and returns when the response's head is here.
-    /// - Throws: when there is no answer at all; an answer that says no is a response.
+    /// Sends a request and returns when the response's head has arrived.
+    /// - Throws: only if there is no response; an error status is returned as a response.
     func send(_ request: APIRequest) async throws -> APIResponse
-    /// Asks to leave HTTP for WebSocket, speaking one of the subprotocols.
-    /// - Throws: `StatusError` when the server does not want to.
+    /// Upgrades a request to WebSocket with one of the subprotocols.
+    /// - Throws: `StatusError` if the server refuses.
     func upgrade(_ request: APIRequest, subprotocols: [String]) async throws -> UpgradedConnection
-    /// Lets go of all connections; no request follows.
+    /// Closes all connections. No request may follow.
     func shutdown() async
 }
 

@@ -6,7 +6,7 @@ package import Transport
 package struct ClientConfiguration: Sendable {
     /// The server's address.
     package var endpoint: HTTPEndpoint
-    /// Nil for plaintext.
+    /// The TLS configuration; nil for plaintext.
     package var tls: TLSClientConfiguration?
     /// A bearer token.
     package var token: String?
@@ -27,7 +27,7 @@ package struct ClientConfiguration: Sendable {
         self.userAgent = userAgent
     }
 
-    /// The same server, for a client that shows nothing of itself.
+    /// This configuration without its credentials.
     package var anonymous: ClientConfiguration {
         var configuration = self
         configuration.token = nil

@@ -6,7 +6,7 @@ package struct ClientError: Error, Sendable {
         case invalidConfiguration
         /// The kind is not one that the API server serves.
         case unknownResource
-        /// The connection stays with HTTP.
+        /// The connection could not be upgraded to WebSocket.
         case cannotUpgrade
         /// The answer is not what was asked for.
         case malformedResponse
@@ -16,7 +16,7 @@ package struct ClientError: Error, Sendable {
     package var code: Code
     /// The failed operation and its target.
     package var message: String
-    /// The error below, if any.
+    /// The underlying error, if any.
     package var cause: (any Error)?
 
     /// An error.

@@ -10,15 +10,15 @@ package struct DeleteOptions: Hashable, Sendable {
         case foreground = "Foreground"
     }
 
-    /// Nil for the kind's default.
+    /// The propagation policy; nil for the kind's default.
     package var propagation: Propagation?
-    /// Of pods: how long they may take to stop; nil for the pod's own wish.
+    /// The time that a pod may take to stop; nil for the pod's own grace period.
     package var gracePeriodSeconds: Int64?
     /// Only delete the object with this uid.
     package var uid: String?
-    /// Only delete the object as it was read.
+    /// Only delete the object if it has this resource version.
     package var resourceVersion: String?
-    /// Only check it.
+    /// True to validate the request without deleting anything.
     package var isDryRun = false
 
     /// The defaults of the kind.

@@ -7,12 +7,12 @@ internal import Streams
 internal import Synchronization
 internal import Transport
 
-/// Carries requests over HTTP/2, in protobuf; what leaves HTTP, over connections of HTTP/1.1.
+/// Sends requests over HTTP/2, in protobuf. WebSocket upgrades use separate HTTP/1.1 connections.
 package struct HTTPAPITransport: APITransport {
     /// The timeout for requests that are not long-running.
     private static let requestTimeout = Duration.seconds(60)
 
-    /// Of custom resources, which have no protobuf, the metadata is taken: of an object, or of a list.
+    /// The `Accept` headers for an object and a list. Custom resources have no protobuf form, so they come as metadata.
     private static let accepted = (
         object: Self.accept("PartialObjectMetadata"), list: Self.accept("PartialObjectMetadataList")
     )
@@ -47,7 +47,7 @@ package struct HTTPAPITransport: APITransport {
         return headers
     }
 
-    /// The same connections, for who shows a bearer token.
+    /// Returns a transport that shares these connections and authenticates with a bearer token.
     func bearing(_ token: String) -> HTTPAPITransport {
         var transport = self
         transport.fixedHeaders.append("authorization", "Bearer \(token)")
@@ -80,7 +80,7 @@ package struct HTTPAPITransport: APITransport {
         )
     }
 
-    /// The text of `299 - "text"`.
+    /// Returns the text of a `Warning` header of the form `299 - "text"`.
     static func warning(_ header: String) -> String? {
         guard let start = header.firstIndex(of: "\"") else { return nil }
         var text = ""
@@ -138,7 +138,7 @@ package struct HTTPAPITransport: APITransport {
     }
 }
 
-/// A file with a bearer token that others renew, as kubelets do with those of pods. State: `Mutex`.
+/// A file with a bearer token that another process rotates, as the kubelet does for pods. State: `Mutex`.
 final class TokenFile: Sendable {
     private struct State {
         var token: String
@@ -151,8 +151,8 @@ final class TokenFile: Sendable {
     private let state: Mutex<State>
 
     /// - Parameters:
-    ///   - token: what the file has just said.
-    ///   - interval: how long that counts.
+    ///   - token: the token that was just read from the file.
+    ///   - interval: how long a token is cached before the file is read again.
     init(path: String, token: String, interval: Duration = .seconds(10), clock: any WallClock = SystemWallClock()) {
         self.path = path
         self.interval = interval
@@ -173,7 +173,7 @@ final class TokenFile: Sendable {
 }
 
 extension HTTPAPITransport {
-    /// The client for what leaves HTTP, made when it is first wanted: most never do, and each costs a TLS context.
+    /// The HTTP/1.1 client for upgrades. It is created on first use: it costs a TLS context and is rarely needed.
     private final class UpgradingClient: Sendable {
         private let configuration: ClientConfiguration
         private let logger: Logger

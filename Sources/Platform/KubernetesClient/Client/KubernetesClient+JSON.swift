@@ -2,7 +2,7 @@ package import Documents
 internal import KubernetesAPI
 internal import NIOCore
 
-/// The calls in JSON: for kinds that only the server knows, and for what has no other form, such as tables.
+/// JSON calls, for kinds that only the server knows and for responses without a protobuf form, such as tables.
 extension KubernetesClient {
     private static let json = "application/json"
 
@@ -50,12 +50,12 @@ package struct JSONEvents: AsyncSequence, Sendable {
 
     /// Hands out one event after the other.
     package struct AsyncIterator: AsyncIteratorProtocol {
-        /// More than any object can be.
+        /// The maximum size of an event's line, which is larger than any object.
         private static let lineBytesMax = 64 << 20
 
         private let body: APIBody
         private var lines = ByteBuffer()
-        /// Bytes of `lines` that are known to end no line.
+        /// The number of bytes in `lines` that were already searched for a newline.
         private var seen = 0
 
         init(_ body: APIBody) {
@@ -63,7 +63,7 @@ package struct JSONEvents: AsyncSequence, Sendable {
         }
 
         /// The next event; nil when the watch has ended.
-        /// - Throws: `StatusError` when the server gave the watch up.
+        /// - Throws: `StatusError` if the server ended the watch with an error.
         package mutating func next() async throws -> JSONValue? {
             while true {
                 if let event = try self.event() { return event }

@@ -41,7 +41,7 @@ extension KubernetesClient {
         return try Self.read(try await self.create(object.underlying, in: resource, namespace: namespace, options))
     }
 
-    /// Replaces an object. Its resource version, where set, must be the current.
+    /// Replaces an object. If its resource version is set, it must be the current one.
     @discardableResult
     package func update<T: TypedMessage>(
         _ object: T,
@@ -70,7 +70,7 @@ extension KubernetesClient {
         try await self.update(object, subresource: "status", options)
     }
 
-    /// Changes an object by a patch in JSON (of server-side apply: YAML).
+    /// Patches an object. The patch is JSON, or YAML for server-side apply.
     @discardableResult
     package func patch<T: TypedMessage>(
         _ type: T.Type = T.self,
@@ -105,8 +105,8 @@ extension KubernetesClient {
         try await self.delete(try Self.resource(of: T.self), namespace: namespace, name: name, options)
     }
 
-    /// Makes a sub-object of an object of type `T`, for example a `Binding` of a pod or a service account's token.
-    /// Returns what the server sends back: for a binding a `Status`, for a token request the request filled in.
+    /// Creates a subresource of an object of type `T`, such as a pod's `Binding` or a service account's token. Returns
+    /// the server's response: a `Status` for a binding, the filled-in request for a token.
     @discardableResult
     package func create<T: TypedMessage>(
         subresource: String,

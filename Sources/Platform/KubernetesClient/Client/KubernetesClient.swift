@@ -3,9 +3,10 @@ package import Logging
 internal import NIOCore
 package import Wire
 
-/// Talks to an API server. This file: objects of any kind as messages; `KubernetesClient+Typed`: as their own types.
+/// A client for an API server. The calls in this file take objects of any kind as messages; those in
+/// `KubernetesClient+Typed` take typed objects.
 ///
-/// Every call throws `StatusError` when the server says no, `TransportError` when it is not to be reached.
+/// Every call throws `StatusError` if the server rejects it, and `TransportError` if the server is unreachable.
 package struct KubernetesClient: Sendable {
     /// The transport that sends the requests.
     package let transport: any APITransport
@@ -20,7 +21,7 @@ package struct KubernetesClient: Sendable {
         self.transport = try HTTPAPITransport(configuration, logger: logger)
     }
 
-    /// Reads an object, or with `subresource` a part of it.
+    /// Reads an object or one of its subresources.
     package func get(
         _ resource: GroupVersionResource,
         namespace: String?,
@@ -52,7 +53,7 @@ package struct KubernetesClient: Sendable {
         WatchStream(try await self.openWatch(resource, namespace: namespace, options).body) { $0 }
     }
 
-    /// Makes an object, or with `subresource` and `name` a sub-object such as a binding.
+    /// Creates an object, or with `subresource` and `name` a subresource such as a binding.
     @discardableResult
     package func create(
         _ object: Message,
@@ -68,7 +69,7 @@ package struct KubernetesClient: Sendable {
         return try await self.object(request)
     }
 
-    /// Replaces an object, or with `subresource` a part of it. Its resource version, where set, must be the current.
+    /// Replaces an object or one of its subresources. If its resource version is set, it must be the current one.
     @discardableResult
     package func update(
         _ object: Message,
@@ -84,7 +85,7 @@ package struct KubernetesClient: Sendable {
         return try await self.object(request)
     }
 
-    /// Changes an object by a patch in JSON (of server-side apply: YAML).
+    /// Patches an object. The patch is JSON, or YAML for server-side apply.
     @discardableResult
     package func patch(
         _ resource: GroupVersionResource,
@@ -115,7 +116,7 @@ package struct KubernetesClient: Sendable {
         return try await self.object(request)
     }
 
-    /// Deletes all objects that `selection` is about.
+    /// Deletes all objects that match `selection`.
     package func deleteCollection(
         _ resource: GroupVersionResource,
         namespace: String?,
@@ -128,7 +129,7 @@ package struct KubernetesClient: Sendable {
         _ = try await self.object(request)
     }
 
-    /// Sends a request whose answer is no object, and gives its body as it arrives.
+    /// Sends a request whose response is not an object, and returns its body as a stream.
     package func stream(_ request: APIRequest) async throws -> APIBody {
         let response = try await self.transport.send(request)
         guard response.status == 200 else {
@@ -137,12 +138,12 @@ package struct KubernetesClient: Sendable {
         return response.body
     }
 
-    /// Asks to leave HTTP for WebSocket, speaking one of the subprotocols: exec, attach, port-forward.
+    /// Upgrades a request to WebSocket with one of the subprotocols, for exec, attach and port-forward.
     package func upgrade(_ request: APIRequest, subprotocols: [String]) async throws -> UpgradedConnection {
         try await self.transport.upgrade(request, subprotocols: subprotocols)
     }
 
-    /// Lets go of all connections.
+    /// Closes all connections.
     package func shutdown() async {
         await self.transport.shutdown()
     }

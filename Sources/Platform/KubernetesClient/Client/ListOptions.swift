@@ -1,14 +1,14 @@
 /// The options that select the objects of a list, watch or collection request.
 package struct ListOptions: Hashable, Sendable {
-    /// Only objects with labels that match; empty: all.
+    /// The label selector; empty selects all objects.
     package var labelSelector = ""
-    /// Only objects with fields that match; empty: all.
+    /// The field selector; empty selects all objects.
     package var fieldSelector = ""
-    /// Objects a page; 0: all at once.
+    /// The page size; 0 returns all objects at once.
     package var limit = 0
-    /// The token of the page before.
+    /// The `continue` token from the previous page.
     package var continueToken = ""
-    /// Of a list: how fresh it must be. Of a watch: where to start; empty: with all that exists.
+    /// For a list, the required freshness. For a watch, the start; if empty, it starts with all existing objects.
     package var resourceVersion = ""
     /// "Exact" or "NotOlderThan".
     package var resourceVersionMatch = ""

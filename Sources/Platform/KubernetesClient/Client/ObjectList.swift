@@ -2,7 +2,7 @@
 package struct ObjectList<Object: Sendable>: Sendable {
     /// The objects, in the order of their keys.
     package var items: [Object]
-    /// The state of the world that the list shows: where a watch goes on from.
+    /// The list's resource version, from which a watch can continue.
     package var resourceVersion: String
     /// The `continue` token for the next page; empty on the last.
     package var continueToken: String
@@ -22,7 +22,7 @@ package struct ObjectList<Object: Sendable>: Sendable {
         self.remainingItemCount = remainingItemCount
     }
 
-    /// The list with its objects read as another type; those that are of neither are left out.
+    /// Returns the list with its objects transformed, leaving out those for which `transform` returns nil.
     func compactMap<Other>(_ transform: (Object) -> Other?) -> ObjectList<Other> {
         ObjectList<Other>(
             items: self.items.compactMap(transform),

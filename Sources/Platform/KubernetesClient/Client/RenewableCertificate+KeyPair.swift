@@ -7,13 +7,13 @@ extension RenewableCertificate {
         self.init(chainPEM: pair?.certificatePEM ?? "", privateKeyPEM: pair?.privateKeyPEM ?? "")
     }
 
-    /// The certificate that is shown now.
+    /// The current certificate and key.
     package var pair: KeyPair {
         let (chain, key) = self.current
         return KeyPair(certificatePEM: chain, privateKeyPEM: key)
     }
 
-    /// Shows another certificate from now on; the same again changes nothing.
+    /// Replaces the certificate. Does nothing if it is unchanged.
     package func renew(_ pair: KeyPair) throws {
         try self.renew(chainPEM: pair.certificatePEM, privateKeyPEM: pair.privateKeyPEM)
     }

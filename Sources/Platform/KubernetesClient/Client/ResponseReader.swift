@@ -4,7 +4,7 @@ internal import Wire
 
 /// Reads the bodies of responses.
 enum ResponseReader {
-    /// A list of everything in a cluster must still fit; what is larger is a broken peer.
+    /// The maximum body size. It fits a list of everything in a cluster; a larger body means a broken server.
     static let bodyBytesMax = 1 << 30
 
     /// The whole body.
@@ -19,7 +19,7 @@ enum ResponseReader {
         return bytes
     }
 
-    /// The object that the response is.
+    /// Decodes the object in a response.
     /// - Throws: `StatusError` when the server refused.
     static func object(_ response: APIResponse) async throws -> Message {
         let bytes = try await Self.bytes(response)

@@ -3,14 +3,14 @@ internal import KubernetesAPI
 internal import Synchronization
 internal import Wire
 
-/// Carries requests as a service account (`--use-service-account-credentials` of kube-controller-manager), with tokens
-/// of the TokenRequest API: each is renewed after four fifths of its life, or when the server takes it no more.
+/// Sends requests as a service account (`--use-service-account-credentials` of kube-controller-manager), with tokens
+/// from the TokenRequest API. A token is renewed after four fifths of its lifetime, or when the server rejects it.
 ///
 /// State: `Mutex`.
 package final class ServiceAccountTransport: APITransport {
     private struct Token {
         var text: String
-        /// By the steady clock.
+        /// The renewal time on the steady clock.
         var renewAt: Instant
     }
 
@@ -23,8 +23,8 @@ package final class ServiceAccountTransport: APITransport {
     private let token = Mutex<Token?>(nil)
 
     /// - Parameters:
-    ///   - issuer: may create the account, where it is missing, and tokens of it.
-    ///   - connections: go to the same server and show nothing of themselves; several accounts may share them.
+    ///   - issuer: a client that may create the account, if it is missing, and its tokens.
+    ///   - connections: a transport to the same server without credentials; several accounts may share it.
     package init(
         _ account: ObjectKey,
         issuer: KubernetesClient,
@@ -41,7 +41,7 @@ package final class ServiceAccountTransport: APITransport {
         let token = try await self.currentToken()
         let response = try await self.connections.bearing(token).send(request)
         guard response.status == 401 else { return response }
-        // The account was deleted or the clock was set since: what counts is a token of now.
+        // The account was deleted or the clock was set since the token was issued, so get a new one.
         self.token.withLock { if $0?.text == token { $0 = nil } }
         return try await self.connections.bearing(try await self.currentToken()).send(request)
     }
@@ -78,6 +78,6 @@ package final class ServiceAccountTransport: APITransport {
         return AuthenticationV1.TokenRequest(underlying: answer).status.token
     }
 
-    /// The connections are closed by who made them.
+    /// Does nothing: the owner of the shared connections closes them.
     package func shutdown() async {}
 }

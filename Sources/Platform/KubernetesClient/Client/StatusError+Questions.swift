@@ -11,11 +11,11 @@ extension StatusError {
     package var isAlreadyExists: Bool { self.reason == .alreadyExists }
     /// The revision asked for is gone from the server's history: list again.
     package var isExpired: Bool { self.reason == .expired || self.reason == .gone || self.status.code == 410 }
-    /// The object breaks a rule, so that sending it again is in vain.
+    /// The object failed validation, so a retry is pointless.
     package var isInvalid: Bool { self.reason == .invalid }
     /// The caller may not do this.
     package var isForbidden: Bool { self.reason == .forbidden }
-    /// The server is too busy, or not ready: later it may do the same.
+    /// The server is too busy or not ready, so a later retry may succeed.
     package var isRetriable: Bool {
         switch self.reason {
         case .tooManyRequests, .serviceUnavailable, .serverTimeout, .timeout, .internalError: true
@@ -27,8 +27,8 @@ extension StatusError {
         self.isForbidden && self.status.details?.causes.contains { $0.reason == "NamespaceTerminating" } ?? false
     }
 
-    /// The object that a write named by its UID is gone, whether or not another has its name now. An update is told so
-    /// by a failed precondition, a patch by validation.
+    /// True if the object with the write's UID is gone, even if another one has its name now. An update reports that as
+    /// a failed precondition, a patch as a validation error.
     package var isOfFormerObject: Bool {
         if self.isConflict { return self.status.message.contains("Precondition failed: UID in precondition") }
         return self.reason == .invalid && self.status.details?.causes.contains { $0.field == "metadata.uid" } == true

@@ -1,6 +1,6 @@
 package import Transport
 
-/// A connection that has left HTTP for WebSocket.
+/// A connection that was upgraded from HTTP to WebSocket.
 package struct UpgradedConnection: Sendable {
     /// The WebSocket that the connection was upgraded to.
     package var socket: WebSocketConnection

@@ -5,7 +5,7 @@ package import Wire
 /// Cuts a protobuf watch stream into events: a length of four bytes, big-endian, then a `WatchEvent` whose object is
 /// enveloped. Bytes in, events out.
 package struct WatchFrameReader {
-    /// More than any object can be.
+    /// The maximum size of a frame, which is larger than any object.
     package static let frameBytesMax = 64 << 20
 
     private var buffer = ByteBuffer()
@@ -25,8 +25,8 @@ package struct WatchFrameReader {
     }
 
     /// The next event that is complete; nil until more bytes are here.
-    /// - Throws: `StatusError` when the server ended the watch with one (410: list again), `ClientError` or
-    ///   `WireError` when it talks nonsense.
+    /// - Throws: `StatusError` when the server ended the watch with one (410: list again), `ClientError` or `WireError`
+    ///   if the stream is malformed.
     package mutating func next() throws -> WatchEvent<Message>? {
         guard let length = self.buffer.getInteger(at: self.buffer.readerIndex, as: UInt32.self) else { return nil }
         guard length <= Self.frameBytesMax else {

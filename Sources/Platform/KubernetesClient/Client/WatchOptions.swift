@@ -1,16 +1,16 @@
 /// The options of a watch request: its scope and duration.
 package struct WatchOptions: Hashable, Sendable {
-    /// Only objects with labels that match; empty: all.
+    /// The label selector; empty selects all objects.
     package var labelSelector = ""
-    /// Only objects with fields that match; empty: all.
+    /// The field selector; empty selects all objects.
     package var fieldSelector = ""
-    /// Changes after this one; empty: all that exists first.
+    /// The resource version after which changes are reported. If empty, the watch starts with all existing objects.
     package var resourceVersion = ""
     /// The timeout after which the server closes the watch.
     package var timeoutSeconds: Int?
-    /// The server may tell from time to time how far the watch has come.
+    /// True if the server may send bookmark events that report the watch's progress.
     package var allowsBookmarks = true
-    /// All that exists first, then a bookmark that says so.
+    /// True to receive all existing objects first, followed by a bookmark that marks their end.
     package var sendsInitialEvents = false
 
     /// Everything after `resourceVersion`.

@@ -22,7 +22,8 @@ package struct WatchStream<Object: Hashable & Sendable>: AsyncSequence, Sendable
         }
 
         /// The next event; nil when the watch has ended.
-        /// - Throws: `StatusError` when the server gave the watch up, `TransportError` when it went away.
+        /// - Throws: `StatusError` if the server ended the watch with an error, `TransportError` if the connection
+        ///   broke.
         package mutating func next() async throws -> WatchEvent<Object>? {
             while true {
                 if let event = try self.reader.next() { return try event.map(self.stream.transform) }

@@ -1,12 +1,12 @@
 /// The options of a create, update or patch request.
 package struct WriteOptions: Hashable, Sendable {
-    /// Only check it.
+    /// True to validate the request without persisting it.
     package var isDryRun = false
     /// The writer's name in managed fields; empty: from the user agent.
     package var fieldManager = ""
     /// "Ignore", "Warn" or "Strict"; empty for the server's default.
     package var fieldValidation = ""
-    /// Of server-side apply: take fields over from other managers.
+    /// True to take over conflicting fields from other managers in a server-side apply.
     package var force = false
 
     /// The server's defaults.

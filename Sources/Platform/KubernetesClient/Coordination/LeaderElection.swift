@@ -2,11 +2,11 @@ package import Core
 package import KubernetesAPI
 internal import Wire
 
-/// Decides who leads, by a Lease object that the leader renews. A pure machine.
+/// A pure state machine for leader election with a Lease object that the leader renews.
 ///
-/// Clocks of different machines are not compared, nor is the machine's own, which may be set: a lease has run out when
-/// this process has not seen it change for as long as the lease lasts. `now` is always the steady clock's time, and
-/// `wall` what others read.
+/// It never compares wall clocks, which differ between machines and may be set. A lease has expired when this process
+/// has not seen it change for the lease duration. `now` is always the steady clock's time; `wall` is the wall clock
+/// time that is written into the Lease for others to read.
 package struct LeaderElection: Sendable {
     /// The time for which a lease stays valid without renewal.
     package static let leaseDuration = Duration.seconds(15)
@@ -17,13 +17,13 @@ package struct LeaderElection: Sendable {
 
     /// The action to take on the Lease that was read.
     package enum Decision: Hashable, Sendable {
-        /// Write this lease; when that succeeds, `renewed`.
+        /// Write this Lease, and call `renewed` if that succeeds.
         case write(CoordinationV1.Lease)
         /// Somebody else leads.
         case follow
     }
 
-    /// The candidate's name among its like.
+    /// The candidate's unique name, which it writes as the Lease's `holderIdentity`.
     package let identity: String
     private let key: ObjectKey
     private var observed: CoordinationV1.LeaseSpec?
@@ -36,7 +36,7 @@ package struct LeaderElection: Sendable {
         self.key = key
     }
 
-    /// This process leads.
+    /// Returns true if this process is the leader.
     package func isLeader(now: Instant) -> Bool { self.remainingTerm(now: now) > .zero }
 
     /// The time for which this process leads without another renewal.
@@ -44,7 +44,7 @@ package struct LeaderElection: Sendable {
         self.renewedAt.map { max(.zero, Self.renewDeadline - (now - $0)) } ?? .zero
     }
 
-    /// Decides on the lease as it was read; nil when there is none.
+    /// Decides what to do with the Lease that was read. `lease` is nil if it does not exist.
     package mutating func decide(_ lease: CoordinationV1.Lease?, now: Instant, wall: Instant) -> Decision {
         guard let lease else {
             return .write(
@@ -74,7 +74,7 @@ package struct LeaderElection: Sendable {
         return .write(renewed)
     }
 
-    /// The lease that `decide` gave was written at `now`.
+    /// Records that the Lease from `decide` was written at `now`.
     package mutating func renewed(now: Instant) {
         self.renewedAt = now
     }

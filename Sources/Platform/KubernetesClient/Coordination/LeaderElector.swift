@@ -2,9 +2,9 @@ package import Core
 internal import KubernetesAPI
 package import Logging
 
-/// Runs a component in one process of several at a time.
+/// Runs a component under leader election, so that only one of several processes runs it at a time.
 package struct LeaderElector: Sendable {
-    /// The time by which a server that hangs may delay the end of a process.
+    /// The timeout for releasing the Lease, so that a hanging server cannot delay the process's exit for long.
     private static let releaseTimeout = Duration.seconds(1)
 
     private let client: KubernetesClient
@@ -28,8 +28,8 @@ package struct LeaderElector: Sendable {
         self.logger = logger
     }
 
-    /// Waits to be the leader, then runs `body`; throws `LeadershipLost` when the lease could not be kept, after which
-    /// the process must start anew, since another may lead already.
+    /// Waits to become the leader, then runs `body`. Throws `LeadershipLost` if the Lease could not be renewed. The
+    /// process must then restart, since another one may lead already.
     package func run(_ body: @escaping @Sendable () async throws -> Void) async throws {
         var election = LeaderElection(identity: self.identity, key: self.key)
         while !election.isLeader(now: self.clock.steady()) {
@@ -62,7 +62,7 @@ package struct LeaderElector: Sendable {
         throw LeadershipLost()
     }
 
-    /// One attempt, given up at the renew deadline: a server that hangs must not keep a leader in office.
+    /// Makes one renewal attempt that ends at the renew deadline, so that a hanging server cannot prolong the term.
     private func renewed(_ election: LeaderElection) async -> LeaderElection {
         await withTaskGroup(of: LeaderElection.self) { group in
             group.addTask {
@@ -105,7 +105,7 @@ package struct LeaderElector: Sendable {
 
     /// Gives the lease up, after the leader's work has ended. If that fails, the next leader waits 15 s at most.
     private func release(_ election: LeaderElection) async {
-        // A task of its own, since no request leaves one that is cancelled.
+        // A new task is needed, because a cancelled task cannot send requests.
         await Task {
             await withTaskGroup(of: Void.self) { group in
                 group.addTask {

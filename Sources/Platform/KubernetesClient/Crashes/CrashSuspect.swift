@@ -4,7 +4,7 @@ package struct CrashSuspect: Hashable, Sendable, CustomStringConvertible {
     package var component: String
     /// The object's kind; empty for a work queue key that stands for no object.
     package var kind: String
-    /// The object's UID; empty for such a key.
+    /// The object's UID; empty for a work queue key that stands for no object.
     package var uid: String
     /// A hash of the object without its status. It is empty at the first crash, since only suspects are hashed.
     package var fingerprint: String
@@ -26,7 +26,7 @@ extension CrashSuspect {
         [self.component, self.kind, self.uid, self.fingerprint, self.key.namespace, self.key.name]
     }
 
-    /// The reverse of `fields`; nil if their number is wrong.
+    /// Creates a suspect from the list that `fields` returns; nil if the number of fields is wrong.
     package init?(fields: [String]) {
         guard fields.count == 6 else { return nil }
         let key = ObjectKey(namespace: fields[4], name: fields[5])

@@ -52,7 +52,7 @@ package struct GuardedWork: Sendable {
         )
     }
 
-    /// The object without what components write about it, as bytes; empty without an object.
+    /// The encoded object without its status, resource version and managed fields; empty without an object.
     var content: [UInt8] {
         guard var object = self.object else { return [] }
         var metadata = self.metadata

@@ -11,8 +11,8 @@ internal import Wire
 /// There is one for each process, as a crash is a matter of the whole process. State: `Mutex`; the ledger is constant,
 /// since it changes only when a process ends.
 package final class Quarantine: Sendable {
-    /// The time for which a key without an object is skipped, as nothing tells when it has changed. The event about an
-    /// object that is still skipped is repeated after half of it.
+    /// The time for which a key without an object is skipped, since its changes cannot be detected. The event for an
+    /// object that is still skipped is repeated after half of this time.
     package static let retryInterval = Duration.seconds(600)
     /// The reason of the event on a skipped object.
     package static let eventReason = "SkippedAfterCrashes"

@@ -2,14 +2,14 @@ package import Core
 package import KubernetesAPI
 internal import Wire
 
-/// Turns what happens into Event objects: the same happening again raises the count of the event there is. A pure
-/// machine; what it remembers is bounded, and forgotten the least recently seen first.
+/// A pure state machine that turns occurrences into Event objects. A repeat raises the count of the existing Event. Its
+/// cache is bounded, and evicts the least recently seen events first.
 package struct EventCorrelator: Sendable {
-    /// Events remembered.
+    /// The maximum number of cached events.
     package static let entriesMax = 4096
     /// The API server's default time to live of an event after its last change. Older ones need not be remembered.
     private static let lifetime = Duration.seconds(3600)
-    /// After so many observations the expired events are forgotten.
+    /// The number of observations between sweeps for expired events.
     private static let sweepInterval = 64
 
     /// The key by which events are deduplicated.
@@ -23,7 +23,7 @@ package struct EventCorrelator: Sendable {
     /// The part of an event that is not in its key, as thousands are cached.
     private struct Entry {
         var name: String
-        /// Of the object when it happened first.
+        /// The object's resource version at the first occurrence.
         var resourceVersion: String
         var first: Instant
         var last: Instant
@@ -37,14 +37,14 @@ package struct EventCorrelator: Sendable {
     private var seen = 0
 
     /// - Parameters:
-    ///   - component: who tells: `kubelet`, `deployment-controller`, …
-    ///   - host: the node it tells of, if it is one node's.
+    ///   - component: the reporting component: `kubelet`, `deployment-controller`, …
+    ///   - host: the component's node, if it belongs to one.
     package init(component: String, host: String = "") {
         self.component = component
         self.host = host
     }
 
-    /// The event to write; its count is 1 when it is to be made, and more when it is to be replaced.
+    /// Returns the Event to write. The caller creates it if its count is 1, and updates it otherwise.
     package mutating func observe(
         _ object: CoreV1.ObjectReference,
         _ type: EventType,
@@ -77,7 +77,7 @@ package struct EventCorrelator: Sendable {
         return self.makeEvent(identity, entry, now: now)
     }
 
-    /// The server does not have the event any more: it is made anew the next time.
+    /// Forgets an event that the server no longer has, so that the next occurrence creates a new one.
     package mutating func forget(_ event: CoreV1.Event) {
         self.entries = self.entries.filter { $0.value.name != event.metadata.name }
     }
@@ -107,7 +107,7 @@ package struct EventCorrelator: Sendable {
     }
 
     private mutating func forgetOldest() {
-        // A quarter at a time, so that the search is paid for rarely.
+        // Evict a quarter at a time, so that the sort is rarely needed.
         let byAge = self.entries.values.map(\.lastSeen).sorted()
         let limit = byAge[byAge.count / 4]
         self.entries = self.entries.filter { $0.value.lastSeen > limit }

@@ -4,12 +4,12 @@ package import Logging
 internal import Synchronization
 package import Wire
 
-/// Writes Event objects in the background: `record` never waits, and events that come too fast are dropped, since no
-/// component may fail for want of them.
+/// Writes Event objects in the background. `record` never waits, and events that come too fast are dropped, since no
+/// component may fail because of them.
 ///
 /// State: `Mutex`. `run` must be running for anything to be written.
 package final class EventRecorder: Sendable {
-    /// Events that may wait to be written.
+    /// The maximum number of events that wait to be written.
     static let queuedMax = 1000
 
     private struct State {
@@ -23,7 +23,7 @@ package final class EventRecorder: Sendable {
     private let wakeup = WakeupSignal()
     private let state: Mutex<State>
 
-    /// A recorder for one component; `host` is the node it tells of, if it is one node's.
+    /// Creates a recorder for one component. `host` is the component's node, if it belongs to one.
     package init(
         client: KubernetesClient,
         component: String,
@@ -37,7 +37,7 @@ package final class EventRecorder: Sendable {
         self.state = Mutex(State(correlator: EventCorrelator(component: component, host: host)))
     }
 
-    /// Notes that something happened to an object.
+    /// Records an event about an object.
     package func record(
         _ object: some TypedMessage,
         _ type: EventType,
@@ -47,7 +47,7 @@ package final class EventRecorder: Sendable {
         self.record(CoreV1.ObjectReference(to: object.underlying), type, reason: reason, message: message)
     }
 
-    /// Notes that something happened to what `reference` names.
+    /// Records an event about the referenced object.
     package func record(
         _ reference: CoreV1.ObjectReference,
         _ type: EventType,

@@ -2,7 +2,7 @@ package import KubernetesAPI
 package import Wire
 
 extension CoreV1.ObjectReference {
-    /// A node as events refer to it. Its name stands for the UID, by which `kubectl describe node` finds them.
+    /// Creates a node reference for events. The UID is the node's name, by which `kubectl describe node` finds them.
     package init(node name: String) {
         self.init { ($0.apiVersion, $0.kind, $0.name, $0.uid) = ("v1", "Node", name, name) }
     }

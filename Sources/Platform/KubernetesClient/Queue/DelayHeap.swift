@@ -1,19 +1,19 @@
 internal import Core
 
-/// Keys with the moments they are due, the earliest first; a key has one moment at most.
+/// A min-heap of keys by due time. Each key has at most one due time.
 struct DelayHeap<Key: Hashable & Comparable & Sendable>: Sendable {
     private struct Entry {
         var moment: Instant
         var key: Key
 
-        /// Ties are broken by the key, so that runs repeat.
+        /// Breaks ties by key, so that runs are deterministic.
         static func < (left: Entry, right: Entry) -> Bool {
             left.moment == right.moment ? left.key < right.key : left.moment < right.moment
         }
     }
 
     private var entries: [Entry] = []
-    /// The moments that count: entries of other moments have been overtaken and are dropped when met.
+    /// The current due time of each key. Heap entries with another time are stale and are dropped at the top.
     private var moments: [Key: Instant] = [:]
 
     var isEmpty: Bool { self.moments.isEmpty }
@@ -33,7 +33,7 @@ struct DelayHeap<Key: Hashable & Comparable & Sendable>: Sendable {
         self.dropStale()
     }
 
-    /// Takes out a key whose moment has come.
+    /// Removes and returns a key that is due, if any.
     mutating func popDue(now: Instant) -> Key? {
         self.dropStale()
         guard let first = self.entries.first, first.moment <= now else { return nil }

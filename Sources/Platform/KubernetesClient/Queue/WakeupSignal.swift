@@ -17,7 +17,7 @@ package final class WakeupSignal: Sendable {
     /// Creates one that has not been signalled.
     package init() {}
 
-    /// Ends the wait there is, or else the next.
+    /// Ends the current wait, or the next one if no task is waiting.
     package func signal() {
         let waiter = self.state.withLock { state -> CheckedContinuation<Void, Never>? in
             guard let waiter = state.waiter else {

@@ -3,11 +3,11 @@ package import Core
 /// A work queue of keys and their due times. A pure state machine: the runner takes keys from it and reports their
 /// results.
 ///
-/// A key is in the queue at most once however often it is added, and is never worked on twice at a time: added while it
-/// is being worked on, it comes again after that. Failures come again after 5 ms, 10 ms, … up to 1000 s.
+/// A key is queued at most once and is never processed twice at a time. If it is added while being processed, it is
+/// queued again afterwards. Failures are retried after 5 ms, 10 ms, … up to 1000 s.
 ///
-/// Moments are the wall clock's, by which much of the work is due. Once that has been set back, all delayed keys come
-/// at once and say anew when they are due: what they were to wait for may be years away.
+/// Due times use the wall clock, as much of the work does. If that clock is set back, all delayed keys become ready at
+/// once and compute their due times again, because the old ones may be years away.
 package struct WorkQueue<Key: Hashable & Sendable & Comparable>: Sendable {
     /// The wait after the first failure.
     package static var baseDelay: Duration { .milliseconds(5) }
@@ -18,9 +18,9 @@ package struct WorkQueue<Key: Hashable & Sendable & Comparable>: Sendable {
     package enum Next: Hashable, Sendable {
         /// Work on this key, then call `finish`.
         case key(Key)
-        /// Nothing before this moment.
+        /// No key is due before this time.
         case wait(until: Instant)
-        /// Nothing until something is added.
+        /// No key is ready or delayed; wait until one is added.
         case idle
     }
 
@@ -33,18 +33,18 @@ package struct WorkQueue<Key: Hashable & Sendable & Comparable>: Sendable {
     private var processing: Set<Key> = []
     private var delayed = DelayHeap<Key>()
     private var failures: [Key: Int] = [:]
-    /// The time as it was last told.
+    /// The time passed to the last call of `next`.
     private var lastNow: Instant?
-    /// A clock that is set back by less delays keys by as much.
+    /// The threshold for treating the clock as set back. A smaller step just delays keys by that much.
     private static var setBackMin: Duration { .seconds(1) }
 
     /// An empty queue.
     package init() {}
 
-    /// Keys that wait for a worker.
+    /// The number of keys that wait for a worker.
     package var depth: Int { self.ready.count - self.readyHead }
 
-    /// Nothing waits, is delayed or is being worked on.
+    /// True if no key is waiting, delayed or being processed.
     package var isEmpty: Bool { self.dirty.isEmpty && self.processing.isEmpty && self.delayed.isEmpty }
 
     /// Asks for work on a key as soon as possible.
@@ -58,7 +58,7 @@ package struct WorkQueue<Key: Hashable & Sendable & Comparable>: Sendable {
         self.delayed.insert(key, at: moment)
     }
 
-    /// Asks for work on a key after a failure: the more failures in a row, the later.
+    /// Requeues a key after a failure, with exponential backoff.
     package mutating func addRateLimited(_ key: Key, now: Instant) {
         let count = self.failures[key, default: 0]
         self.failures[key] = count + 1
@@ -68,7 +68,7 @@ package struct WorkQueue<Key: Hashable & Sendable & Comparable>: Sendable {
     /// The failures of a key in a row so far.
     package func failureCount(_ key: Key) -> Int { self.failures[key, default: 0] }
 
-    /// The key went well: its next failure is its first.
+    /// Resets a key's backoff after a success.
     package mutating func forget(_ key: Key) {
         self.failures[key] = nil
     }
@@ -93,7 +93,7 @@ package struct WorkQueue<Key: Hashable & Sendable & Comparable>: Sendable {
         return self.delayed.earliest.map { .wait(until: $0) } ?? .idle
     }
 
-    /// The work on a key that `next` gave is over.
+    /// Marks a key that `next` returned as done.
     package mutating func finish(_ key: Key) {
         self.processing.remove(key)
         if self.dirty.contains(key) { self.ready.append(key) }

@@ -2,7 +2,7 @@ internal import MVCC
 internal import Raft
 
 extension ApplyThread {
-    /// Tells the others in this process who may do what now, before those who wait for it are answered.
+    /// Publishes an auth change to the other threads, before the waiting requests are answered.
     func noteAuth(_ result: CommandResult, _ book: AuthBook) {
         switch result {
         case .authChanged(let change): self.context.auth.didApply(change, leadingTo: book)
@@ -13,8 +13,8 @@ extension ApplyThread {
 }
 
 extension CommandResult {
-    /// A token ends in the index of the entry that gives it, as etcd's do: so it is never given twice, and who does not
-    /// know it can tell whether it lacks that entry.
+    /// Appends the index of the issuing log entry to a token, as etcd does. That makes it unique, and a member that
+    /// does not know the token can tell whether it has yet to apply that entry.
     mutating func endToken(with index: LogIndex) {
         guard case .authenticated(let user, let token) = self else { return }
         self = .authenticated(user: user, token: "\(token).\(index.rawValue)")

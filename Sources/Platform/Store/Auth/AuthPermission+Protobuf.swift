@@ -12,7 +12,7 @@ extension AuthPermission {
 }
 
 extension EtcdAuth.Permission {
-    /// A permission as clients are told it.
+    /// Converts a permission for a response to a client.
     init(_ permission: AuthPermission) {
         self.init()
         self.permType = TypeValue(rawValue: Int32(permission.kind.rawValue))

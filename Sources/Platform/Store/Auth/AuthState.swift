@@ -1,8 +1,8 @@
 internal import MVCC
 internal import Synchronization
 
-/// Users, roles and tokens as of what is applied here, for all threads. While authentication is not enabled, all that
-/// is ever looked at is one flag.
+/// The applied users, roles and tokens of this member, shared by all threads. While authentication is disabled, only
+/// one flag is ever read.
 final class AuthState: Sendable {
     private struct Values {
         var book: AuthBook
@@ -33,7 +33,7 @@ final class AuthState: Sendable {
         return self.values.withLock { $0.tokens.use(token, revision: $0.book.revision, now: now) }
     }
 
-    /// Takes over a token that somebody signed.
+    /// Caches a verified signed token until it expires.
     func learn(_ token: String, _ stamp: AuthStamp, lasting time: Duration) {
         let now = self.clock.now()
         self.values.withLock { $0.tokens.add(token, stamp, until: now + time, now: now) }
@@ -41,7 +41,7 @@ final class AuthState: Sendable {
 
     // MARK: What is applied
 
-    /// Users and roles are another store's now.
+    /// Replaces the users and roles with another store's, and forgets all tokens.
     func startOver(with book: AuthBook) {
         self.values.withLock { values in
             values.book = book
@@ -50,7 +50,7 @@ final class AuthState: Sendable {
         self.enabled.store(book.isEnabled, ordering: .releasing)
     }
 
-    /// Users and roles were changed.
+    /// Stores the users and roles after an applied change, and drops the tokens that it invalidates.
     func didApply(_ change: AuthChange, leadingTo book: AuthBook) {
         self.values.withLock { values in
             values.book = book
@@ -65,7 +65,7 @@ final class AuthState: Sendable {
         self.enabled.store(book.isEnabled, ordering: .releasing)
     }
 
-    /// A user was given a token.
+    /// Records a token that was issued to a user.
     func didAuthenticate(_ user: String, token: String) {
         let now = self.clock.now()
         self.values.withLock { $0.tokens.add(token, for: user, now: now) }

@@ -18,7 +18,7 @@ struct EtcdAccess: Sendable {
         EtcdElection.ElectionService.resign.path, GRPCHealth.Health.check.path,
     ]
 
-    /// Throws if the call may not be made. Whatever is not known to be for everybody is for root.
+    /// Throws if the call is not allowed. Methods outside of `open` and the Auth service require root.
     func admit(_ context: RPCContext) async throws {
         guard self.member.auth.isEnabled, !Self.open.contains(context.method),
             !context.method.hasPrefix("/etcdserverpb.Auth/")

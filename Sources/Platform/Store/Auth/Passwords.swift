@@ -1,7 +1,7 @@
 internal import CCrypt
 internal import Synchronization
 
-/// Hashes passwords on threads of their own: it takes its time by intent.
+/// Hashes passwords on dedicated threads, because bcrypt is deliberately slow.
 final class Passwords: Sendable {
     /// The maximum number of concurrent hash operations; more are refused.
     private static let workMax = 64
@@ -40,7 +40,7 @@ final class Passwords: Sendable {
 }
 
 extension Passwords {
-    /// Passwords as etcd keeps them: hashed by bcrypt. Slow by intent: never called on an event loop.
+    /// bcrypt password hashes, as etcd stores them. They are deliberately slow: never call this on an event loop.
     private enum Bcrypt {
         /// bcrypt's own prefix for hashes without the faults of early versions; etcd's `$2a$` is understood as well.
         private static let prefix = "$2b$"
@@ -68,7 +68,7 @@ extension Passwords {
         }
 
         private static func crypt(_ password: String, setting: UnsafePointer<CChar>) -> [UInt8]? {
-            // 32 kB: too much for a thread's stack to be taken lightly.
+            // The structure has 32 kB, which is too much to put on a thread's stack safely.
             let data = UnsafeMutablePointer<crypt_data>.allocate(capacity: 1)
             let size = MemoryLayout<crypt_data>.size
             UnsafeMutableRawPointer(data).initializeMemory(as: UInt8.self, repeating: 0, count: size)

@@ -8,7 +8,7 @@ extension SignedTokens {
         case verifying(Public)
     }
 
-    /// Takes up the keys for a method. Errors name the key and quote nothing of it.
+    /// Adds the keys for a method to a collection. Errors name the key but never quote it.
     static func add(
         _ method: Method,
         publicKey: String?,
@@ -109,7 +109,7 @@ extension SignedTokens {
         )
     }
 
-    /// Reads what is given of a pair, and holds one half against the other.
+    /// Reads the given halves of a key pair, and checks that they match if both are given.
     private static func half<Private, Public: Equatable>(
         _ method: Method,
         publicKey: String?,

@@ -1,8 +1,7 @@
 internal import JWTKit
 internal import MVCC
 
-/// Tokens that say themselves whose they are, signed by a key that the members share: JSON Web Tokens with etcd's
-/// claims.
+/// JSON Web Tokens with etcd's claims. They name their user, and are signed with a key that the members share.
 package struct SignedTokens: Sendable {
     /// The JWT signing algorithm.
     package enum Method: String, Sendable, CaseIterable {
@@ -23,7 +22,7 @@ package struct SignedTokens: Sendable {
         /// True for HMAC, which signs and verifies with the same key.
         package var isSymmetric: Bool { self == .hs256 || self == .hs384 || self == .hs512 }
 
-        /// The keys it takes.
+        /// A description of the method's key type, for error messages.
         var family: String {
             switch self {
             case .rs256, .rs384, .rs512, .ps256, .ps384, .ps512: "RSA key of 2048 bits or more"
@@ -50,7 +49,7 @@ package struct SignedTokens: Sendable {
         var revision: UInt64
         var exp: Int64
 
-        /// The time is compared with the clock of the store.
+        /// Does nothing: `SignedTokens.verify` checks the expiry against the store's clock.
         func verify(using algorithm: some JWTAlgorithm) {}
     }
 
@@ -61,8 +60,8 @@ package struct SignedTokens: Sendable {
     private let timeToLive: Duration
     private let clock: any EpochClock
 
-    /// Tokens by keys in PEM, or by a private key of any form if the method is symmetric. A certificate is as good as
-    /// its public key. Without the private key tokens are only verified; with both keys these must be a pair.
+    /// Loads PEM keys, or a secret in any format if the method is symmetric. A certificate may replace the public key.
+    /// Without a private key, tokens can only be verified. If both keys are given, they must be a pair.
     package init(
         _ method: Method,
         publicKey: String?,

@@ -4,11 +4,11 @@ internal import RPC
 internal import Raft
 internal import Transport
 
-// Who asks, and whether they may. What this process does with its own member is nobody's request and is not asked.
+// Authentication and authorization of calls. This process's own calls to its member are not checked.
 extension StoreMember {
     /// The caller's identity, as far as this member knows it yet; nil if the call has no credentials.
     ///
-    /// Throws if it has a token that is not known, which `learn` may help with.
+    /// Throws if the call has an unknown token, which `learn` may resolve.
     func stamp(of context: RPCContext) throws(StoreError) -> AuthStamp? {
         guard self.auth.isEnabled else { return nil }
         if let token = context.metadata.first("token") ?? context.metadata.first("authorization") {
@@ -52,14 +52,14 @@ extension StoreMember {
             guard let (stamp, time) = await signed.verify(token) else { throw StoreError(AuthRefusal.invalidToken) }
             return self.auth.learn(token, stamp, lasting: time)
         }
-        // A token ends in the index of the entry that gave it: this member may not have come so far.
+        // A token ends in the index of the entry that issued it, which this member may not have applied yet.
         guard let index = token.split(separator: ".").last.flatMap({ UInt64($0) }),
             index > self.status.now.appliedIndex.rawValue
         else { throw StoreError(AuthRefusal.invalidToken) }
         try await self.linearize()
     }
 
-    /// Throws unless who calls may do everything.
+    /// Throws unless the caller has root permissions.
     func requireRoot(_ context: RPCContext) async throws {
         guard self.auth.isEnabled else { return }
         let stamp = try await self.identify(context)
@@ -70,8 +70,8 @@ extension StoreMember {
         }
     }
 
-    /// A command as it goes into the log for who makes a call: what may not be done is refused before, and once more
-    /// when it is applied, by what is true then.
+    /// Checks the caller's permissions and stamps the command with its identity for the log. The permissions are
+    /// checked again when the command is applied.
     func authorizing(_ command: Command, _ context: @autoclosure () -> RPCContext) throws(StoreError) -> Command {
         guard self.auth.isEnabled else { return command }
         let context = context()
@@ -83,25 +83,25 @@ extension StoreMember {
                 try self.auth.book.require(command, stamp, leases: LeaseBook())
                 return .authorized(stamp, command)
             } catch {
-                // Users may have changed between the two looks at them.
+                // The auth revision may have changed between reading the stamp and the check.
                 try attempts.retry(after: StoreError(error))
             }
         }
     }
 
-    /// Has a command done on behalf of this process, which may do everything.
-    /// - Parameter term: the term in which this member must lead for it to be made; nil: whoever leads.
+    /// Proposes a command on behalf of this process, which has all permissions.
+    /// - Parameter term: the term in which this member must be the leader; nil for any leader.
     func propose(_ command: Command, onlyIn term: Term? = nil) async throws -> CommandResult {
         if self.auth.isEnabled { return try await self.submit(.authorized(.own, command), onlyIn: term) }
         do {
             return try await self.submit(command, onlyIn: term)
         } catch let error as StoreError where error.message == EtcdText.userEmpty {
-            // Authentication was enabled meanwhile, so now this has to be said.
+            // Authentication was enabled meanwhile, so the command now needs a stamp.
             return try await self.submit(.authorized(.own, command), onlyIn: term)
         }
     }
 
-    /// Has a command done for who makes a call.
+    /// Proposes a command on behalf of a caller.
     func propose(_ command: Command, for context: RPCContext) async throws -> CommandResult {
         var attempts = AuthAttempts()
         while true {
@@ -114,7 +114,7 @@ extension StoreMember {
         }
     }
 
-    /// Reads something for who makes a call, by users and roles that are the same before and after it.
+    /// Runs an authorized read for a caller, and repeats it if users or roles changed meanwhile.
     func reading<Value>(
         _ context: @autoclosure () -> RPCContext,
         check: (AuthBook, AuthStamp?) throws(AuthRefusal) -> Void,

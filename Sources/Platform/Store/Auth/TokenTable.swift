@@ -7,7 +7,7 @@ struct TokenTable: Sendable {
 
     private struct Entry {
         var user: String
-        /// The revision of users by which it was given, if it ends with that; nil: it is good while the user lasts.
+        /// The auth revision that a signed token is bound to; nil if the token is valid as long as its user exists.
         var revision: UInt64?
         var deadline: Duration
     }
@@ -19,13 +19,13 @@ struct TokenTable: Sendable {
         self.timeToLive = timeToLive
     }
 
-    /// A token that lasts as long as it is used.
+    /// Adds a simple token, whose TTL restarts with each use.
     mutating func add(_ token: String, for user: String, now: Duration) {
         self.makeRoom(now: now)
         self.entries[token] = Entry(user: user, revision: nil, deadline: now + self.timeToLive)
     }
 
-    /// A token that says itself until when it is good, and by which users.
+    /// Adds a signed token, which has a fixed deadline and auth revision.
     mutating func add(_ token: String, _ stamp: AuthStamp, until deadline: Duration, now: Duration) {
         self.makeRoom(now: now)
         self.entries[token] = Entry(user: stamp.user, revision: stamp.revision, deadline: deadline)

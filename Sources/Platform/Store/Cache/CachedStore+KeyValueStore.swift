@@ -2,7 +2,7 @@ internal import MVCC
 
 extension CachedStore: KeyValueStore {
     package func get(_ key: [UInt8], revision: Int64) async throws -> ReadOutcome {
-        // To ask for the store's revision would take as long as to ask for the value.
+        // A linearizable read bypasses the cache: fetching the store's revision takes as long as fetching the value.
         guard revision != ReadRevision.newest, let found = self.page(KeyRange(key: key), limit: 1, at: revision) else {
             return try await self.base.get(key, revision: revision)
         }
@@ -23,7 +23,7 @@ extension CachedStore: KeyValueStore {
         return try await self.base.count(start: start, end: end, revision: revision)
     }
 
-    /// A page of the copy, and its revision, if it can tell.
+    /// Returns a page from the cache with the cache's revision; nil if the cache cannot answer.
     private func page(
         _ range: KeyRange,
         limit: Int,

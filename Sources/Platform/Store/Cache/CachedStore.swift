@@ -3,16 +3,17 @@ package import Logging
 internal import MVCC
 internal import Synchronization
 
-/// A store elsewhere, with a copy of a part of it in this process: what an API server on an etcd cluster reads from.
+/// A watch cache for a key range of a remote store. An API server on an etcd cluster reads from it.
 ///
-/// One watch keeps the copy up, and all watches here are served from it. Of the newest state the store is asked only
-/// for its revision, if the copy has come that far. What the copy cannot tell is asked of the store.
+/// One watch keeps the cache up to date, and all local watches are served from it. For the newest state, the store is
+/// asked only for its revision, provided that the cache has reached it. Reads that the cache cannot answer go to the
+/// store.
 package final class CachedStore: Sendable {
     private struct State {
-        /// Nil while the store is not followed.
+        /// The cached data; nil while there is no watch on the store.
         var copy: StoreCopy?
         var watch: StoreWatch?
-        /// The newest revision that was written through this.
+        /// The newest revision that was written through this cache.
         var written: Int64 = 0
     }
 
@@ -80,7 +81,7 @@ package final class CachedStore: Sendable {
         self.drop()
     }
 
-    /// Gives the copy up: who watches it is told to start anew.
+    /// Discards the cached data and ends its watches with an error, so that their clients restart them.
     private func drop() {
         let copy = self.state.withLock { state in
             defer { (state.copy, state.watch) = (nil, nil) }
@@ -89,18 +90,18 @@ package final class CachedStore: Sendable {
         copy?.hub.end(StoreError(.unavailable, "the etcd cache has lost its watch"))
     }
 
-    /// Takes note of a write, which what is read from now on must show.
+    /// Records a write's revision, which later reads must reflect.
     func note(written revision: Int64) {
         self.state.withLock { $0.written = max($0.written, revision) }
     }
 
-    /// Takes note of a compaction, after which old revisions are not told any more.
+    /// Records a compaction, after which older revisions are no longer served.
     func note(compacted revision: Int64) {
         self.state.withLock { $0.copy?.compact(at: revision) }
     }
 
-    /// Looks at the copy, if there is one and it covers a range.
-    /// - Parameter body: is told the newest revision that was written here, too.
+    /// Calls `body` with the cached data, if there is any and it covers the range.
+    /// - Parameter body: also receives the newest revision that was written through this cache.
     func withCopy<Result>(of range: KeyRange, _ body: (StoreCopy, _ written: Int64) -> Result?) -> Result? {
         self.state.withLock { state in
             guard let copy = state.copy, copy.range.contains(range.start), copy.range.reachesEnd(of: range) else {

@@ -7,7 +7,7 @@ struct SortedValues: Sendable {
 
     private static let blockMax = 512
 
-    /// None is empty.
+    /// The blocks in key order. No block is empty.
     private var blocks: [[StoredValue]] = []
 
     /// The lower bound of a key: the position of the first value not before it.

@@ -2,7 +2,7 @@ internal import MVCC
 
 /// A cache of a store's key range as of a revision, with its recent changes.
 struct StoreCopy: Sendable {
-    /// Changes as they came do not follow each other.
+    /// The error for watch events that are out of revision order.
     struct Disorder: Error {}
 
     /// The limits of the retained change history.
@@ -15,7 +15,7 @@ struct StoreCopy: Sendable {
     /// The compact revision; earlier revisions are no longer served.
     private(set) var compactRevision: Int64 = 0
     private var values: SortedValues
-    /// Those who watch it here. It knows of every change by the time that the copy has it.
+    /// The hub for local watchers. It has every change by the time that the cache does.
     let hub: WatchHub
 
     /// - Parameter values: all that the range holds at `revision`.
@@ -30,7 +30,7 @@ struct StoreCopy: Sendable {
         )
     }
 
-    /// Goes on to the state after changes, and tells those who watch it.
+    /// Applies a batch of changes and notifies the watchers.
     mutating func take(_ batch: StoreWatchBatch) throws(Disorder) {
         var changes: [[ChangeEvent]] = []
         var last = self.revision
@@ -50,7 +50,7 @@ struct StoreCopy: Sendable {
         self.hub.advance(to: self.revision)
     }
 
-    /// Forgets what is only needed for revisions below this one, as the store has.
+    /// Records the store's compaction. Earlier revisions are no longer served.
     mutating func compact(at revision: Int64) {
         self.compactRevision = max(self.compactRevision, revision)
     }
@@ -98,7 +98,7 @@ struct StoreCopy: Sendable {
 }
 
 extension ChangeEvent {
-    /// The same in the words of the state.
+    /// Converts a store event to an MVCC event.
     fileprivate init(_ event: StoreEvent) {
         self.init(
             isDeletion: event.kind == .delete,
@@ -109,7 +109,7 @@ extension ChangeEvent {
 }
 
 extension KeyValue {
-    /// The same in the words of the state.
+    /// Converts a stored value to an MVCC key-value.
     fileprivate init(_ value: StoredValue) {
         self.init(
             key: value.key,

@@ -27,7 +27,7 @@ final class EtcdEndpoints: Sendable {
         return (self.clients[number], number)
     }
 
-    /// A server does not answer: the next one is used, unless somebody has changed over already.
+    /// Switches from a failed server to the next one, unless another task has already done so.
     func leave(_ number: Int) {
         // It may come back as another version.
         self.reliable.withLock { $0[number] = nil }
@@ -71,8 +71,8 @@ struct EtcdVersion: Comparable {
 
     /// True if the response to a progress request guarantees that all earlier events were sent.
     ///
-    /// Before 3.4.31 and 3.5.13 it might overtake events (etcd issue 15220), which would be lost to who believes it.
-    /// The versions are those from which on Kubernetes asks for progress.
+    /// Before 3.4.31 and 3.5.13 it could overtake events (etcd issue 15220), so a client that trusted it would lose
+    /// them. Kubernetes requests progress from the same versions on.
     var hasReliableProgress: Bool {
         let first = self.parts.starts(with: [3, 4]) ? Self("3.4.31") : Self("3.5.13")
         return first.map { self >= $0 } ?? false

@@ -91,7 +91,7 @@ extension EtcdStore: KeyValueStore {
     }
 
     package func currentRevision() async throws -> Int64 {
-        // Any read tells it; this one finds nothing and costs nothing.
+        // Any read returns the revision; this one matches no key and is cheap.
         let request = Etcd.RangeRequest { request in
             request.key = [0]
             request.countOnly = true

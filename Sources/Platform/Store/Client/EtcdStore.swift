@@ -6,9 +6,9 @@ internal import Wire
 
 /// A `KeyValueStore` on any etcd v3 cluster, ours or the original.
 ///
-/// What fails is asked of the next server, and of all again after a pause, for as long as an election takes. Writes are
-/// repeated only if none of them can have taken effect: of one that got no answer that is not known, so the caller is
-/// told and looks.
+/// A failed request is retried on the next server, and on all of them again after a pause, for as long as an election
+/// takes. A write is retried only if it cannot have taken effect. If its outcome is unknown, the caller gets the error
+/// and must check.
 package final class EtcdStore: Sendable {
     /// The request timeout.
     private static let requestTimeout = Duration.seconds(10)
@@ -34,14 +34,14 @@ package final class EtcdStore: Sendable {
         await self.endpoints.shutdown()
     }
 
-    /// Asks for something that can be asked twice.
+    /// Makes an idempotent call, which may be retried on any server.
     func read<Request, Response>(_ method: RPCMethod<Request, Response>, _ request: Request) async throws -> Response {
         try await self.repeating({ $0.isWorthAnotherServer }) { client, _, timeout in
             try await client.call(method, request, timeout: timeout)
         }
     }
 
-    /// Asks for something that must not be done twice.
+    /// Makes a non-idempotent call, which is retried only if the server certainly did not process it.
     func write<Request, Response>(_ method: RPCMethod<Request, Response>, _ request: Request) async throws -> Response {
         try await self.repeating({ $0.wasNotSent }) { client, _, timeout in
             try await client.call(method, request, timeout: timeout)

@@ -87,7 +87,7 @@ final class EtcdWatch: StoreWatchSource {
         }
         try await self.store.repeating({ $0.isWorthAnotherServer }) { client, number, timeout in
             let hasReliableProgress = try await self.store.endpoints.hasReliableProgress(number, timeout: timeout)
-            // A server that is cut off from the others would say that nothing changes.
+            // Require a leader: a server that is cut off from the others would just report no changes.
             let (writer, reader) = try await client.bidirectional(
                 Etcd.WatchService.watch,
                 metadata: LeaderRequirement.metadata
@@ -133,7 +133,7 @@ final class EtcdWatch: StoreWatchSource {
         }
     }
 
-    /// Lets go of the stream of a watch that was cancelled, which ends it; false if it was not.
+    /// Releases and thereby ends the stream if the watch was cancelled. Returns whether it was.
     private func letGo() -> Bool {
         self.state.withLock { state in
             if state.isCancelled { state.stream = nil }
@@ -148,7 +148,7 @@ final class EtcdWatch: StoreWatchSource {
 
     private func send(_ write: @escaping @Sendable (Writer) async throws -> Void) {
         guard let writer = self.state.withLock({ $0.stream?.writer }) else { return }
-        // The one bridge from calls that do not wait to a stream that does; a failure shows where the stream is read.
+        // This task bridges synchronous callers to the asynchronous stream. A failure surfaces in the stream's reader.
         Task { try? await write(writer) }
     }
 }

@@ -6,16 +6,16 @@ internal import Storage
 internal import Transport
 internal import Wire
 
-/// Finds out who this member is, before it is there for the first time.
+/// Determines this member's ID and cluster before its first start.
 struct ClusterDirectory: Sendable {
-    /// Numbers and members as a new member must know them.
+    /// The IDs and members that a new member starts with.
     struct Findings: Sendable {
         var identity: MemberIdentity
         /// The initial membership; empty if it comes from the log.
         var membership: Membership
         var members: [Etcd.Member]
 
-        /// A member like no other that nobody else knows of.
+        /// Returns the findings for a single-member cluster.
         static func sole(_ identity: MemberIdentity) -> Findings {
             Findings(
                 identity: identity,
@@ -24,7 +24,7 @@ struct ClusterDirectory: Sendable {
             )
         }
 
-        /// Notes in a state who takes part.
+        /// Writes the membership and the member records to a state.
         func note(in change: KeyspaceChange) throws(StorageError) {
             try change.setMembership(self.membership)
             for member in self.members { try change.setMemberRecord(member.protobuf(), of: NodeID(member.id)) }
@@ -34,12 +34,12 @@ struct ClusterDirectory: Sendable {
     let configuration: StoreClusterConfiguration
     let logger: Logger
 
-    /// Works the numbers out, when the cluster is new; asks the others, when it exists.
+    /// Computes the IDs for a new cluster, or asks the other members of an existing one.
     func find() async throws -> Findings {
         self.configuration.isNew ? try Self.findings(of: self.configuration) : try await self.join()
     }
 
-    /// Works the numbers of a new cluster out, the same ones for every member.
+    /// Computes the IDs for a new cluster. Every member gets the same result.
     static func findings(of configuration: StoreClusterConfiguration) throws(StoreError) -> Findings {
         let token = configuration.token
         let members = configuration.initialMembers.map { member in

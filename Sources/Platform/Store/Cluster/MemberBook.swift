@@ -26,12 +26,12 @@ final class MemberBook: Sendable {
         self.state.withLock { $0.removed.contains(id) }
     }
 
-    /// Takes over what the state says of a member; nothing: it is removed.
+    /// Stores a member's record from the state. An empty record means that the member was removed.
     func set(_ record: [UInt8], of id: NodeID) throws(WireError) {
         let member = record.isEmpty ? nil : try Etcd.Member(protobuf: record)
         self.state.withLock { state in
             state.members[id] = member
-            // Only a new cluster that is forced takes one back.
+            // A removed member returns only when a new cluster is forced.
             if member == nil { state.removed.insert(id) } else { state.removed.remove(id) }
         }
     }

@@ -4,7 +4,7 @@ internal import Wire
 
 /// The context of a membership entry, beside the voters: the request ID, and all members with their URLs.
 struct MembershipContext: Sendable {
-    /// The number of the request that waits for it; 0 when nobody does.
+    /// The ID of the request that waits for the entry; 0 if there is none.
     var request: UInt64
     /// All members as of this entry.
     var members: [Etcd.Member]

@@ -5,12 +5,12 @@ package import Transport
 package struct StoreClusterConfiguration: Sendable {
     /// A member that is named when a cluster is set up.
     package struct InitialMember: Hashable, Sendable {
-        /// Its name.
+        /// The member's name.
         package var name: String
         /// The member's peer URLs.
         package var peerURLs: [String]
 
-        /// A member to be.
+        /// Creates an initial member.
         package init(name: String, peerURLs: [String]) {
             self.name = name
             self.peerURLs = peerURLs
@@ -23,7 +23,7 @@ package struct StoreClusterConfiguration: Sendable {
     package var peerURLs: [String]
     /// The client URLs that this member advertises.
     package var clientURLs: [String]
-    /// The members that set up the cluster, this one among them; when it joins a cluster, those that it asks.
+    /// The members that bootstrap the cluster, including this one. When joining a cluster, the members to ask.
     package var initialMembers: [InitialMember]
     /// Tells clusters apart that are set up with the same addresses.
     package var token = "etcd-cluster"

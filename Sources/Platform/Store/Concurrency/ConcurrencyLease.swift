@@ -3,9 +3,8 @@ internal import RPC
 
 /// The lease under which a call of the Lock or the Election service holds its key.
 ///
-/// A client that names none gets one of its own, as in etcd. Here that one is kept alive for as long as the call
-/// waits (etcd lets go of it at once, so that a wait of more than a minute loses its place); from then on it lapses
-/// like any other that nobody renews.
+/// A client that names no lease gets a new one, as in etcd. Here it is kept alive while the call waits (etcd abandons
+/// it at once, so a wait of more than a minute loses its place). After that it expires unless it is renewed.
 struct ConcurrencyLease: Sendable {
     /// The TTL of a lease granted for a call: etcd's session TTL.
     static let timeToLive: Int64 = 60
@@ -14,8 +13,8 @@ struct ConcurrencyLease: Sendable {
     let member: StoreMember
     let clock: any WallClock
 
-    /// Runs `body` with the lease `wanted`, or with a new one if that is 0; a new one ends with a body that fails. As
-    /// in etcd that needs no permission; but a token, if there is one, must be good.
+    /// Runs `body` with the lease `wanted`, or with a new one if that is 0. A new lease is revoked if `body` fails. As
+    /// in etcd, this needs no permission, but a token, if given, must be valid.
     func with<Result: Sendable>(
         _ wanted: Int64,
         for context: RPCContext,
@@ -44,7 +43,7 @@ struct ConcurrencyLease: Sendable {
         }
     }
 
-    /// A renewal that does not get through, as while the leader changes, is made up for by the next.
+    /// Renews the lease. A failure, as during a leader change, is left to the next renewal, unless the lease is gone.
     private func renew(_ lease: Int64) async throws {
         do {
             _ = try await self.member.keepLeaseAlive(lease)

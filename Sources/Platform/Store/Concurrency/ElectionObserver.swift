@@ -18,7 +18,7 @@ struct ElectionObserver: Sendable {
                     try await self.waitForCandidate(from: revision + 1)
                 }
             } catch let error as StoreError where error.code == .compacted {
-                // What changed meanwhile is forgotten: who leads now is what matters.
+                // The intermediate changes were compacted, but only the current leader matters.
                 continue
             }
         }

@@ -25,7 +25,7 @@ struct EtcdElectionService: Sendable {
         }
     }
 
-    /// Answers once the client leads. One that goes away before stands for election no more.
+    /// Responds once the client is the leader. A client that disconnects earlier is withdrawn.
     private func campaign(
         _ request: EtcdElection.CampaignRequest,
         _ context: RPCContext
@@ -34,7 +34,7 @@ struct EtcdElectionService: Sendable {
         return try await self.leases.with(request.lease, for: context) { lease in
             let place = try await queue.enter(request.value, lease: lease)
             do {
-                // Who stands for election already may do so with another value.
+                // An existing candidate may campaign again with another value.
                 if let standing = place.standing, standing.value != request.value {
                     try await self.proclaim(request.value, at: place, lease: lease, in: queue)
                 }
@@ -77,7 +77,7 @@ struct EtcdElectionService: Sendable {
         }
     }
 
-    /// Resigning from what one does not lead is no error.
+    /// Gives up leadership. It is not an error if the caller is not the leader.
     private func resign(
         _ request: EtcdElection.ResignRequest,
         _ context: RPCContext
@@ -114,7 +114,7 @@ struct EtcdElectionService: Sendable {
         in queue: PrefixQueue
     ) async throws -> Int64 {
         var put = PutOperation(key: place.key, value: value, lease: lease)
-        // A leader's key that does not name the lease leaves it as it is.
+        // If the `LeaderKey` names no lease, the key keeps its current one.
         put.ignoresLease = lease == 0
         let (isHeld, revision) = try await queue.change(place, .put(put))
         guard isHeld else { throw GRPCStatus(.unknown, EtcdText.electionNotLeader) }

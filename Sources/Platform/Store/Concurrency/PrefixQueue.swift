@@ -1,13 +1,13 @@
 internal import MVCC
 internal import RPC
 
-/// Keys under a common prefix that stand in line in the order of their creation: who is first holds the lock, or leads.
+/// A queue of keys under a common prefix, ordered by creation. The first key holds the lock or is the leader.
 ///
-/// All of it is done for who makes a call: the user needs to be allowed to write the own key and to read the line.
+/// It acts on behalf of a caller, who needs permission to write its own key and to read the queue.
 ///
-/// The layout is that of etcd's recipes, `name/lease`, so that clients that follow them stand in the same line.
+/// Keys have the layout of etcd's recipes, `name/lease`, so clients that use those recipes share the same queue.
 struct PrefixQueue: Sendable {
-    /// A key in the line.
+    /// A key in the queue.
     struct Place: Sendable {
         var key: [UInt8]
         /// The key's create revision, which tells it from one of the same name after it.
@@ -28,11 +28,11 @@ struct PrefixQueue: Sendable {
         self.prefix = name + Array("/".utf8)
     }
 
-    /// Takes a place at the end of the line; a lease that stands in it already keeps the place it has.
+    /// Joins the end of the queue. A lease that is already in the queue keeps its place.
     func enter(_ value: [UInt8], lease: Int64) async throws -> Place {
         let key = self.prefix + Array(String(UInt64(bitPattern: lease), radix: 16).utf8)
         let range = KeyRange(key: key)
-        // Who may not look at the line must not stand in it. As in etcd, that is found out with the place.
+        // A user who may not read the queue must not join it. As in etcd, the same transaction checks that.
         let line = Operation.range(self.firstQuery)
         let transaction = Transaction(
             comparisons: [Comparison(range, .equal, .createRevision(0))],
@@ -48,9 +48,9 @@ struct PrefixQueue: Sendable {
         return place
     }
 
-    /// Waits until nobody stands before a place; returns the store's revision at which that was so.
+    /// Waits until a place is first in the queue, and returns the store's revision at that point.
     ///
-    /// Looks only at the one just before, for the others change nothing as long as that one stands.
+    /// It watches only the preceding key, because the others do not matter while that one exists.
     func waitForTurn(of place: Place) async throws -> Int64 {
         var query = RangeQuery(KeyRange(prefix: self.prefix), limit: 1)
         query.sortTarget = .createRevision
@@ -70,8 +70,8 @@ struct PrefixQueue: Sendable {
         return (found.values.first?.createRevision == place.revision, found.revision)
     }
 
-    /// Gives up a place that was entered on the way to something that failed. Works in a task that is cancelled, and
-    /// for a user whose token has lapsed by now. Should it fail, the place ends with its lease.
+    /// Removes a place after its lock or campaign failed. It works in a cancelled task, and after the user's token has
+    /// expired. If it fails, the place ends with its lease.
     func abandon(_ place: Place) async {
         let deletion = Self.change(place, .delete(DeleteOperation(KeyRange(key: place.key))))
         _ = try? await self.member.propose(.transaction(deletion))
@@ -145,7 +145,7 @@ struct PrefixQueue: Sendable {
             where batch.events.contains(where: { $0.kind == .delete }) { return }
             try Task.checkCancellation()
         } catch let error as StoreError where error.code == .compacted {
-            // It may be gone without a trace: whoever waits looks again.
+            // The deletion may have been compacted away, so the caller checks again.
         }
     }
 }

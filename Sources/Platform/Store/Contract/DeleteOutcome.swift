@@ -1,6 +1,6 @@
 /// The result of `KeyValueStore.delete`.
 package enum DeleteOutcome: Hashable, Sendable {
-    /// It is gone, as of this revision; `previous` is what it was, or has no value if that was damaged.
+    /// The key was deleted at this revision. `previous` is its last state, without a value if that was damaged.
     case deleted(previous: StoredValue, revision: Int64)
     /// The key's mod revision was another than expected; nothing was deleted.
     case conflict(current: StoredValue, revision: Int64)

@@ -1,7 +1,7 @@
 /// The API server's storage backend: an ordered, revisioned, watchable map of bytes with etcd's revision semantics.
 ///
-/// Three implementations: `StoreMember` (in this process), `EtcdStore` (any etcd v3 server over gRPC) and `CachedStore`
-/// (a copy in front of that). In the place of a revision, a read takes those of `ReadRevision`, too. Every method
+/// There are three implementations: `StoreMember` (in this process), `EtcdStore` (any etcd v3 server over gRPC) and
+/// `CachedStore` (a cache in front of that). Reads also accept the `ReadRevision` constants as a revision. Every method
 /// throws `StoreError`.
 package protocol KeyValueStore: Sendable {
     /// The value of `key` at `revision` (0: the newest), and the revision of the store at which it was read.
@@ -9,17 +9,17 @@ package protocol KeyValueStore: Sendable {
     /// Throws `.compacted` or `.futureRevision` when `revision` is not (or not any more) known.
     func get(_ key: [UInt8], revision: Int64) async throws -> ReadOutcome
 
-    /// Up to `limit` (0: all) values with `start` <= key < `end`, in key order, at `revision` (0: the newest). With a
-    /// limit there may be fewer, though `more` follow: a store that can bounds such pages by `ListPage.bytesMax`, too.
+    /// Returns up to `limit` (0: all) values with `start` <= key < `end`, in key order, at `revision` (0: the newest).
+    /// A store may also bound a limited page by `ListPage.bytesMax`, so it can have fewer values although `more` is
+    /// true.
     ///
     /// To read on, ask again from the last key plus a zero byte, at the page's revision. An empty `end` means
     /// the one key `start`; an `end` of one zero byte means all keys from `start` on.
     func list(start: [UInt8], end: [UInt8], limit: Int, revision: Int64) async throws -> ListPage
 
-    /// Shows `body` the values that `list` would return, where they lie, until it returns false; so they need not be
-    /// copied twice. What it is shown is gone when it returns.
-    /// - Returns: the revision that was shown; nil where values do not lie in this process as they are read: `list`
-    ///   them.
+    /// Calls `body` with each value that `list` would return, without copying it, until `body` returns false. The spans
+    /// are valid only during the call.
+    /// - Returns: the revision that was read; nil if this store cannot read values in place, so that `list` is needed.
     func show(
         start: [UInt8],
         end: [UInt8],

@@ -1,6 +1,6 @@
 /// One page of `KeyValueStore.list`.
 package struct ListPage: Hashable, Sendable {
-    /// The total value size in bytes that ends a page with a limit.
+    /// The total value size in bytes at which a page with a limit is cut off.
     package static let bytesMax = 256 * 1024
 
     /// The values, in key order.
@@ -17,7 +17,7 @@ package struct ListPage: Hashable, Sendable {
         self.more = more
     }
 
-    /// As many of the values as `bytesMax` lets a page have.
+    /// Returns the prefix of the values that fits into a page under `bytesMax`.
     package static func bounded(_ values: [StoredValue]) -> [StoredValue] {
         var bytes = 0
         let page = values.prefix { value in

@@ -12,7 +12,7 @@ extension StoreError {
             let code: Code =
                 switch error.code {
                 case .corrupt: .corrupt
-                // A full disk too: `.noSpace` says that a write was refused, and of this one nobody knows.
+                // Even a full disk is an I/O error: `.noSpace` means a refused write, and this outcome is unknown.
                 case .inputOutput, .locked, .full: .inputOutput
                 }
             self.init(code, error.message, cause: error)
@@ -28,7 +28,7 @@ extension StoreError {
     /// True if the disk was full. Nothing was written, and a retry is safe.
     var isFullDisk: Bool { (self.cause as? StorageError)?.code == .full }
 
-    /// A refusal by the rules of revisions, in etcd's words.
+    /// Converts an MVCC error, with etcd's error texts.
     init(_ error: MVCCError, compactRevision: Int64 = 0) {
         switch error.code {
         case .compacted: self.init(.compacted, EtcdText.compacted, compactRevision: compactRevision)

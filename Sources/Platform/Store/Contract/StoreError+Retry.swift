@@ -7,8 +7,8 @@ extension StoreError {
 
     /// Runs `body` again for as long as the store times out, has no leader or is overloaded, and logs each failure.
     ///
-    /// It is for the steps of a start, which have no client that could ask again. A request that timed out may have
-    /// taken effect, so `body` must be safe to repeat. Other errors are thrown, and so is cancellation.
+    /// It is for startup steps, which have no client that could retry. A request that timed out may have taken effect,
+    /// so `body` must be safe to repeat. Other errors are thrown, and so is cancellation.
     package static func retrying<Value>(
         clock: any WallClock,
         logger: Logger,

@@ -20,7 +20,7 @@ package struct StoreError: Error, Sendable {
         case requestTooLarge
         /// A transaction has more operations than the store takes.
         case tooManyOperations
-        /// The store holds as much as it may.
+        /// The store has reached its space quota.
         case noSpace
         /// Too many requests are waiting.
         case tooManyRequests
@@ -30,31 +30,31 @@ package struct StoreError: Error, Sendable {
         case notLeader
         /// Leadership cannot go to that member.
         case badTransferee
-        /// There is a member of that identifier, or was.
+        /// A current or removed member has that ID.
         case memberExists
         /// There is a member at that address.
         case peerURLExists
         /// No such member.
         case memberNotFound
-        /// Only learners are promoted.
+        /// The member is not a learner, so it cannot be promoted.
         case memberNotLearner
-        /// The learner lacks too much of the log.
+        /// The learner is too far behind the leader.
         case learnerNotReady
-        /// There are as many learners as there may be.
+        /// The cluster has the maximum number of learners.
         case tooManyLearners
-        /// Too few members run for the change.
+        /// Too few members have started for the membership change.
         case notEnoughStarted
-        /// Too few members are heard for the change.
+        /// Too few members are reachable for the membership change.
         case unhealthy
         /// The peer belongs to another cluster.
         case clusterMismatch
         /// The caller lacks permission.
         case permissionDenied
-        /// The token is none, or none any more.
+        /// The token is invalid or has expired.
         case unauthenticated
-        /// Users and roles are not such that it makes sense.
+        /// The request conflicts with the current users, roles or auth settings.
         case authConflict
-        /// Users and roles are not those by which the request was allowed.
+        /// Users or roles have changed since the request was authorized.
         case authChanged
         /// The store is shutting down.
         case stopped
@@ -74,7 +74,7 @@ package struct StoreError: Error, Sendable {
     package var message: String
     /// With `.compacted`: the oldest revision that can still be read.
     package var compactRevision: Int64
-    /// The error behind it.
+    /// The underlying error, if any.
     package var cause: (any Error)?
 
     /// An error with its text.

@@ -1,6 +1,6 @@
 /// A lease as it stands after a grant or a renewal.
 package struct StoreLease: Hashable, Sendable {
-    /// Its identifier.
+    /// The lease ID.
     package var id: Int64
     /// Seconds from now until it lapses, unless renewed.
     package var timeToLive: Int64

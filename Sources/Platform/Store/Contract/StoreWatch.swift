@@ -1,6 +1,6 @@
 /// A running watch: an asynchronous sequence of batches, read by one task at a time.
 ///
-/// It is a cursor, not a queue: who reads slowly falls behind in the store's history and catches up from there.
+/// It is a cursor, not a queue: a slow reader falls behind in the store's history and catches up from there.
 package struct StoreWatch: AsyncSequence, Sendable {
     package typealias Element = StoreWatchBatch
 

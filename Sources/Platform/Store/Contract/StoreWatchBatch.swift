@@ -5,7 +5,7 @@ package struct StoreWatchBatch: Hashable, Sendable {
     /// Every change of the range up to this revision has now been delivered.
     package var revision: Int64
 
-    /// Changes after which nothing up to `revision` is missing.
+    /// Creates a batch that completes the watch up to `revision`.
     package init(events: [StoreEvent], revision: Int64) {
         self.events = events
         self.revision = revision

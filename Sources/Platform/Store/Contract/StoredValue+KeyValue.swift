@@ -1,7 +1,7 @@
 internal import MVCC
 
 extension StoredValue {
-    /// The same in the contract's words.
+    /// Converts an MVCC key-value.
     init(_ value: KeyValue) {
         self.init(
             key: value.key,
@@ -15,7 +15,7 @@ extension StoredValue {
 }
 
 extension StoreEvent {
-    /// The same in the contract's words.
+    /// Converts an MVCC event.
     init(_ event: ChangeEvent) {
         self.init(
             kind: event.isDeletion ? .delete : .put,

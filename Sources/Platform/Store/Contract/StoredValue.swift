@@ -4,7 +4,7 @@ package struct StoredValue: Hashable, Sendable {
     package var key: [UInt8]
     /// The bytes stored under the key.
     package var value: [UInt8]
-    /// The revision at which the key last came into being.
+    /// The revision at which the key was last created.
     package var createRevision: Int64
     /// The revision of the last change: the object's resource version.
     package var modRevision: Int64

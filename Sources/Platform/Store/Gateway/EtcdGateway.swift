@@ -7,10 +7,10 @@ internal import Wire
 /// Serves etcd's methods as JSON over plain HTTP, as etcd's gRPC gateway does: `POST /v3/kv/range {"key":"Zm9v"}`.
 ///
 /// A call goes through the same services as one over gRPC, with the same checks. The body is read whole before the call
-/// is made; the answers of a stream come as they are, one a line.
+/// is made; stream responses are sent as they arrive, one per line.
 struct EtcdGateway: Sendable {
     let router: GRPCRouter
-    /// The largest body: what the largest request takes in base64.
+    /// The maximum body size, which fits the largest request in base64.
     let bodyBytesMax: Int
 
     /// Answers a request whose path has a route.
@@ -143,14 +143,14 @@ struct EtcdGateway: Sendable {
         return metadata
     }
 
-    /// The answer of a call that has one.
+    /// The response of a unary call.
     private actor Answer {
         private(set) var bytes: [UInt8] = []
 
         func set(_ bytes: [UInt8]) { self.bytes = bytes }
     }
 
-    /// Sends the head with the first message: until then a refusal has a status of its own.
+    /// Delays the response head until the first message, so that an earlier error can set the HTTP status.
     private actor StreamStart {
         private let response: HTTPResponseWriter
         private let headers: HTTPHeaders

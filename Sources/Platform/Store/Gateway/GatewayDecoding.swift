@@ -5,7 +5,7 @@ internal import Wire
 /// Reads messages from protobuf's JSON as etcd's gateway does: fields by their own names or in camel case, unknown ones
 /// passed over, numbers in quotes or without. Errors have the words of Go's decoder.
 enum GatewayDecoding {
-    /// The messages that stand one behind the other in a body.
+    /// Decodes the consecutive JSON messages in a body.
     static func messages(_ body: [UInt8], _ schema: MessageSchema, max: Int = .max) throws(JSONError) -> [Message] {
         var parser = JSONParser(body)
         var messages: [Message] = []
@@ -83,7 +83,7 @@ enum GatewayDecoding {
         return bytes
     }
 
-    /// A number, or a string of one: JSON's own numbers are not exact beyond 2^53 everywhere.
+    /// Decodes an integer from a number or a string. Not every JSON library represents numbers beyond 2^53 exactly.
     private static func integer<Number: FixedWidthInteger>(
         _ json: JSONValue,
         _ type: String
@@ -100,7 +100,7 @@ enum GatewayDecoding {
     }
 
     private static func mismatch(_ json: JSONValue, _ type: String) -> JSONError {
-        // Go names the number only where another one would do.
+        // Go quotes the number only if the target type is numeric.
         let isNumber = json.kindName == "number" && ["int", "uint", "float"].contains { type.hasPrefix($0) }
         let found = isNumber ? "number \(json.text)" : json.kindName
         return JSONError(code: .type, message: "json: cannot unmarshal \(found) into Go value of type \(type)")

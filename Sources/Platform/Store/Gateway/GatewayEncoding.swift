@@ -3,7 +3,7 @@ internal import Documents
 internal import Wire
 
 /// Writes messages as protobuf's JSON with their fields' own names: 64-bit integers as strings, bytes in base64, enums
-/// by name, and nothing where a field has its zero.
+/// by name, and fields with zero values left out.
 enum GatewayEncoding {
     static func json(_ message: Message) -> JSONValue {
         var object = JSONObject()

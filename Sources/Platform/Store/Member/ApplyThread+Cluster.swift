@@ -6,12 +6,12 @@ internal import Wire
 /// A member's stored record, as an `etcdserverpb.Member` protobuf; empty once it is removed.
 typealias MemberRecord = (id: NodeID, record: [UInt8])
 
-// Who takes part changes by entries of the log, like everything else.
+// The membership changes through log entries, like everything else.
 extension ApplyThread {
-    /// Applies a membership entry. What members said of themselves, their names and clients' addresses, stays.
+    /// Applies a membership entry, keeping the names and client URLs that members published.
     ///
-    /// Who took part before it is read from the change, which sees the entries before this one in the same group.
-    /// Members that the log does not know yet are left alone: one that joins is such a one until its own addition.
+    /// The previous membership is read from `change`, which sees the earlier entries of the same batch. Members that
+    /// the log does not know yet are left alone, such as a joining member before the entry that adds it.
     func changeMembership(_ entry: LogEntry, in change: KeyspaceChange) throws -> [MemberRecord] {
         guard let decoded = MembershipChange(encoded: entry.data) else {
             throw StoreError(.corrupt, "entry \(entry.index.rawValue) is not a configuration change")
@@ -42,7 +42,7 @@ extension ApplyThread {
         return try !change.memberRecords().contains { $0.id.rawValue == id && !$0.record.isEmpty }
     }
 
-    /// Tells the others in this process who takes part now.
+    /// Publishes changed member records to the member list and the peer transport.
     func noteMembers(_ records: [MemberRecord]) throws(StoreError) {
         guard !records.isEmpty else { return }
         do {
@@ -53,7 +53,7 @@ extension ApplyThread {
         self.context.peers.update(self.context.book.members)
     }
 
-    /// Puts another member's state in place of this one.
+    /// Replaces the state with a snapshot from another member.
     func install(
         _ path: String,
         through index: LogIndex,
@@ -74,12 +74,12 @@ extension ApplyThread {
         } catch {
             let failure = StoreError(storage: error)
             done.put(.failure(failure))
-            // The log asks again once there is room.
+            // On a full disk, the log thread retries once there is room.
             guard failure.isFullDisk else { throw failure }
         }
     }
 
-    /// Goes on from a state that took the place of the one before.
+    /// Reloads all in-memory data after the state was replaced.
     func startOver(from view: KeyspaceView) throws {
         for id in self.leases.ids { self.context.clocks.stop(id) }
         self.leases = try view.leases()

@@ -11,7 +11,7 @@ extension ApplyThread {
         var count = 0
         var results: [(proposal: Proposal?, result: CommandResult)] = []
         var records: [MemberRecord] = []
-        /// The term of a leader that began with one of the entries.
+        /// The term of a new leader whose first entry is in the batch.
         var leadsSince: Term?
         var addsData = false
         /// The changes, if they were kept for watchers.
@@ -21,8 +21,8 @@ extension ApplyThread {
         var auth = AuthBook()
     }
 
-    /// Applies entries from the first on and returns how many: a change of users ends the group, so that nobody sees
-    /// what comes after it by permissions from before it. Returns nil, having done nothing, if the disk has no room.
+    /// Applies a prefix of the entries and returns its length. An auth change ends the batch, so that nobody sees later
+    /// changes with the earlier permissions. Returns nil, having done nothing, if the disk is full.
     func apply(_ waiting: ArraySlice<LogThread.Committed>) throws(StoreError) -> Int? {
         let outcome: Outcome
         do {
@@ -41,7 +41,7 @@ extension ApplyThread {
             self.startLeaseClocks()
             self.clocksTerm = leadsSince
         }
-        // Last, for who waits for it may renew a lease.
+        // Publish the applied index only now, because a request that waits for it may renew a lease.
         self.noteApplied()
         if outcome.addsData, self.context.status.isFull { self.context.spaceAlarm.raise() }
         for (proposal, result) in outcome.results { proposal?.respond(.success(result)) }
@@ -53,11 +53,11 @@ extension ApplyThread {
         return outcome.count
     }
 
-    /// Changes the state by entries from the first on, in one commit.
+    /// Applies a prefix of the entries to the state in one commit.
     private func commit(_ waiting: ArraySlice<LogThread.Committed>) throws -> Outcome {
         var outcome = Outcome()
         outcome.results.reserveCapacity(waiting.count)
-        // A watcher that comes while this is under way looks at the state for what it misses.
+        // A watcher that registers during this commit reads the changes that it misses from the state.
         let isWatched = self.context.hub.isWatched
         let change = try self.context.state.change()
         outcome.revisionBefore = change.currentRevision
@@ -68,7 +68,7 @@ extension ApplyThread {
             alarms: self.alarms,
             keepsChanges: isWatched
         )
-        // The applier is to be the only holder, or each change of a lease would copy the book.
+        // The applier must hold the only reference, or each lease change would copy the book.
         self.leases = LeaseBook()
         for committed in waiting {
             self.entryUnderWay = outcome.count
@@ -122,10 +122,10 @@ extension ApplyThread {
         return result
     }
 
-    /// Shows watchers what changed. Those that have a receiver are still to be told.
+    /// Publishes the changes to the watchers. Returns the deliveries that are still due to those with a receiver.
     private func publish(_ outcome: Outcome) -> WatchDeliveries? {
         if let changes = outcome.changes { return self.context.hub.publish(changes) }
-        // Who comes upon what can not be told is sent to read all anew; the others find what they want on the disk.
+        // The changes were not kept, so watchers read them from the disk, or must relist if they are damaged.
         if outcome.revision > outcome.revisionBefore { self.context.hub.startOver(at: outcome.revision) }
         return nil
     }

@@ -1,16 +1,16 @@
 internal import MVCC
 internal import Raft
 
-// Leases end by the clocks of the member that leads.
+// Leases expire by the leader's clocks.
 extension ApplyThread {
-    /// The term in which this member's clocks decide about leases; nil while they do not. Leases lapse by the clocks of
-    /// this term's leader only: an heir may have renewed what lapsed by older ones.
+    /// The term in which this member may expire leases; nil while it may not. Only the current term's clocks count,
+    /// because a later leader may have renewed a lease that expired by older ones.
     var leaseTerm: Term? {
         self.clocksTerm.flatMap { self.context.status.leads(in: $0) ? $0 : nil }
     }
 
-    /// A member that begins to lead gives every lease its time again, or what was left of it at its last checkpoint: it
-    /// does not know who was heard of since.
+    /// Restarts every lease with its full TTL, or with what remained at its last checkpoint. A new leader does this
+    /// because it does not know which leases were renewed since.
     func startLeaseClocks() {
         self.mustLook = true
         for id in self.leases.ids {

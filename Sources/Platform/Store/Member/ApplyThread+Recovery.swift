@@ -2,9 +2,9 @@ internal import MVCC
 internal import Raft
 internal import Storage
 
-// Groups of entries that could not be applied, and yet are no reason to stop.
+// Recovery from batches that could not be applied but need not stop the member.
 extension ApplyThread {
-    /// Goes on after a commit that failed: returns how many entries are dealt with, or nil if the disk has no room.
+    /// Recovers from a failed commit. Returns the number of entries handled, or nil if the disk is full.
     func recover(
         from error: any Error,
         of waiting: ArraySlice<LogThread.Committed>
@@ -14,7 +14,7 @@ extension ApplyThread {
             if failure.isFullDisk {
                 try self.reload()
                 self.isStalled = true
-                // They are in the log, and applied one day. Nobody can wait for that.
+                // The entries are in the log and will be applied later, but their clients cannot wait that long.
                 for committed in waiting { committed.fail(StoreError(.unavailable, EtcdText.timeout)) }
                 return nil
             }
@@ -23,13 +23,13 @@ extension ApplyThread {
                 failure.message += "; the other members have the data: remove this one, and add it again"
             }
         } catch {
-            // What it was about is what is told.
+            // Report the original failure, not the one from the recovery.
         }
         for committed in waiting { committed.fail(failure) }
         throw failure
     }
 
-    /// Goes back to what the state holds, for the entries to be applied once more as if for the first time.
+    /// Reloads leases, alarms and the applied index from the state, so that the entries can be applied again.
     private func reload() throws {
         let view = try self.context.state.view()
         self.leases = try view.leases()
@@ -37,8 +37,8 @@ extension ApplyThread {
         self.applied = view.numbers.applied
     }
 
-    /// Refuses the entry that rests on a damaged value, or first applies those before it. Nil in a member of several:
-    /// the others apply the entry, and it would hold something else from then on.
+    /// Rejects the entry that depends on a damaged value, or first applies the entries before it. Returns nil in a
+    /// multi-member cluster: the others apply the entry, so this member would diverge from them.
     private func goRoundDamage(_ failure: StoreError, in waiting: ArraySlice<LogThread.Committed>) throws -> Int? {
         let place = self.entryUnderWay
         try self.reload()
@@ -51,7 +51,7 @@ extension ApplyThread {
         change.setApplied(index: refused.entry.index, term: refused.entry.term)
         try change.commit()
         self.applied = (refused.entry.index, refused.entry.term)
-        // Should the value be whole again after a restart, the entry must not be applied after all.
+        // The entry must not be replayed, even if the value is readable again after a restart.
         try self.checkpoints.takeNow()
         self.noteApplied()
         refused.fail(failure)

@@ -2,7 +2,7 @@ internal import MVCC
 internal import Raft
 internal import Storage
 
-// What is done between groups of entries.
+// Maintenance between batches of entries.
 extension ApplyThread {
     /// Removes some of the garbage of compactions. Returns false if the disk has no room for what that writes.
     func sweepSome() throws(StoreError) -> Bool {
@@ -20,7 +20,7 @@ extension ApplyThread {
         } catch {
             let failure = StoreError(storage: error)
             if (error as? MVCCError)?.code == .damaged {
-                // What can not be told from garbage stays. The next start mends the index, and goes on.
+                // With a damaged index, garbage cannot be identified. The next start repairs the index and continues.
                 self.sweep = nil
             } else if failure.isFullDisk {
                 self.isStalled = true
@@ -34,7 +34,7 @@ extension ApplyThread {
 
     func answerSweepWaits() {
         guard !self.sweepWaits.isEmpty else { return }
-        // A sweep that stands at a revision may not be through with it.
+        // A sweep may not have finished the revision that it is at.
         let position = self.sweep?.position.main ?? .max
         for wait in self.sweepWaits where wait.revision < position { wait.answer.respond(.success(())) }
         self.sweepWaits.removeAll { $0.revision < position }

@@ -5,24 +5,24 @@ internal import Storage
 
 /// Owns the applied state: the only writer of the state file and the only source of watch events.
 ///
-/// Applies committed entries in groups, one commit of the state file for each; then tells the watchers and those who
-/// wait, in this order, so that whoever has an answer sees its effect everywhere. Between groups it removes the
-/// garbage of compactions, revokes leases that lapsed and takes checkpoints of the state and of leases.
+/// It applies committed entries in batches, with one commit of the state file each. It then notifies the watchers and
+/// answers the requests, in this order, so that a client with an answer sees its effect everywhere. Between batches it
+/// removes compacted records, revokes expired leases, and checkpoints the state and the leases.
 final class ApplyThread {
     /// A work item for the apply thread.
     enum Item: Sendable {
         case apply([LogThread.Committed])
-        /// Looks at the leases as they are after all that was applied.
+        /// Calls the closure with the leases once all earlier items are applied.
         case inspectLeases(@Sendable (LeaseBook) -> Void)
         /// Answers once the garbage of a compaction up to a revision is removed.
         case awaitSweep(through: Int64, PendingAnswer<Void>)
         /// Answers reads that must see all that was applied before.
         case answer([PendingAnswer<Void>])
-        /// Puts a copy of another member's state in place of this one, durably, and says who takes part by it.
+        /// Durably replaces the state with another member's snapshot, and reports its member records.
         case install(path: String, LogIndex, Mailbox<Result<[MemberRecord], StoreError>>)
         /// The checkpoint under way is durable, or failed.
         case checkpointed(StoreError?)
-        /// Takes a checkpoint, for the log to let go of what it has before it.
+        /// Takes a checkpoint, so that the log can release the segments before it.
         case makeRoom
         case stop
 
@@ -62,7 +62,7 @@ final class ApplyThread {
     private static let groupMax = 2_000
     /// The number of records that compaction scans between two batches.
     static let sweepMax = 500
-    /// After how long it is tried again to write what the disk had no room for.
+    /// The retry interval for writes that failed on a full disk.
     private static let retryInterval = Duration.milliseconds(500)
 
     let context: Context
@@ -72,7 +72,7 @@ final class ApplyThread {
     var sweptRevision: Int64
     var sweepWaits: [(revision: Int64, answer: PendingAnswer<Void>)] = []
     let checkpoints: CheckpointKeeper
-    /// The term of which this member runs the leases' clocks, once it has given every lease its time.
+    /// The term for which this member has started the lease clocks.
     var clocksTerm: Term?
     /// True if work may be due before the thread's current wait ends.
     var mustLook = false
@@ -114,9 +114,8 @@ final class ApplyThread {
         self.noteApplied()
     }
 
-    /// Applies entries on the calling thread, in place of this one: for when there is little to gain from doing two
-    /// things at a time, and waking a thread is most of the work. Returns false, and does nothing, unless this one
-    /// waits.
+    /// Applies entries on the calling thread instead of the apply thread, for batches so small that waking a thread
+    /// would be most of the work. Returns false, and does nothing, unless the apply thread is idle.
     func applyInPlace(_ committed: [LogThread.Committed]) -> Bool {
         guard self.context.inbox.borrow() else { return false }
         guard self.backlog.isEmpty else {
@@ -147,7 +146,7 @@ final class ApplyThread {
                 if let failure = self.failure { throw failure }
                 if try self.step(items) { return true }
             }
-            // So that the next start has nothing to replay. Without room for it, it has.
+            // A final checkpoint leaves nothing to replay at the next start. On a full disk it is skipped.
             do throws(StoreError) {
                 try self.checkpoints.takeNow()
             } catch {
@@ -161,7 +160,7 @@ final class ApplyThread {
         return false
     }
 
-    /// Handles what came in, and does some of what is always to do. Returns false once it is told to stop.
+    /// Handles the items and does some maintenance. Returns false once it is told to stop.
     private func step(_ items: [Item]) throws(StoreError) -> Bool {
         var mustStop = false
         let waiting = self.backlog.isEmpty ? items : self.backlog + items

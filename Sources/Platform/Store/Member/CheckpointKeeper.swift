@@ -23,20 +23,20 @@ final class CheckpointKeeper {
     /// The maximum bytes written between two checkpoints. While a checkpoint is held, no page in use since then is
     /// reused, so the file grows by that much, all of which counts as this process's memory.
     private let writtenBytesMax: Int
-    /// Of entries, since the last one.
+    /// The bytes of entries applied since the last checkpoint.
     private var bytes = 0
     private var commits = 0
-    /// Of entries, between the last one and the one under way.
+    /// The bytes of entries between the last checkpoint and the pending one.
     private var pendingBytes = 0
     /// The file size at the last checkpoint.
     private var size: Int
-    /// Up to where the log was told that it is not needed any more; nil before the first time.
+    /// The index through which the log was released; nil before the first release.
     private var released: LogIndex?
     private var pending: Handover?
-    /// Must live as long as the checkpoint on disk may be gone back to.
+    /// The current checkpoint. It must stay alive as long as the file may be rolled back to it.
     private var current: Checkpoint
 
-    /// Takes the first one: what the state file wrote when it was opened is not protected from being overwritten.
+    /// Takes the first checkpoint, because the one from opening the state file is not protected from being overwritten.
     init(
         state: StateFile,
         inbox: Mailbox<ApplyThread.Item>,
@@ -60,7 +60,7 @@ final class CheckpointKeeper {
         self.commits += 1
     }
 
-    /// Starts one if enough was applied since the last.
+    /// Starts a checkpoint if enough was applied since the last one.
     func takeIfDue(after limit: Int) throws(StoreError) {
         guard self.pending == nil else { return }
         let handover: Handover
@@ -88,7 +88,7 @@ final class CheckpointKeeper {
         }
     }
 
-    /// The one under way is durable: the one before is let go. Returns up to where the log is not needed any more.
+    /// Makes the pending checkpoint the current one. Returns the index through which the log can be released.
     func didPersist() -> LogIndex {
         self.current = self.pending?.checkpoint ?? self.current
         self.pending = nil
@@ -96,18 +96,18 @@ final class CheckpointKeeper {
         return self.current.applied.index
     }
 
-    /// Starts one if the log could let go of anything after it, with the state as far as `applied`.
+    /// Starts a checkpoint unless the log is already released through `applied`.
     func makeRoom(through applied: LogIndex) throws(StoreError) {
         if self.released != applied { try self.takeIfDue(after: 0) }
     }
 
-    /// There was no room for the one under way: the one before stays, and the next is due after half as much.
+    /// Drops a pending checkpoint that failed on a full disk. The next one is due after half as many bytes.
     func didFail() {
         self.pending = nil
         self.bytes += self.pendingBytes / 2
     }
 
-    /// Takes one and waits for the disk. What is under way is older, and does not take its place.
+    /// Takes a checkpoint and waits for the disk. A pending checkpoint is older and does not replace it on disk.
     func takeNow() throws(StoreError) {
         do {
             let checkpoint = try self.state.makeCheckpoint()

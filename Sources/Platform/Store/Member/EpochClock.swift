@@ -1,6 +1,6 @@
 internal import Glibc
 
-/// The time of day, which may jump; only for what must not repeat.
+/// The wall clock, which may jump. It is used only to derive unique member IDs and for token expiry.
 package protocol EpochClock: Sendable {
     /// Whole seconds since 1970.
     func secondsSinceEpoch() -> Int64

@@ -2,28 +2,28 @@ internal import Raft
 internal import Storage
 internal import Wire
 
-/// A new cluster of one member, made from what a member has on its disk: etcd's `--force-new-cluster`.
+/// Creates a single-member cluster from a member's data on disk: etcd's `--force-new-cluster`.
 ///
-/// For a member whose cluster is lost, or whose log is damaged. What is applied stays, and so does what the log has
-/// behind it, up to its first damage there: whether an entry was committed nobody else is left to say, and none that
-/// was acknowledged may be dropped. The log starts over with an entry that makes the member the only one.
+/// It is for a member whose cluster is lost or whose log is damaged. The applied state is kept, and so are the later
+/// log entries up to the first damage: no other member can say which were committed, and no acknowledged entry may be
+/// dropped. The log restarts with an entry that makes this member the only one.
 struct ForcedCluster {
     let directory: PosixDisk
     let logDisk: any Disk
     let state: StateFile
     let settings: WriteAheadLog.Settings
 
-    /// Makes it, before the member's log is opened. Does nothing where there is no member yet, nor where there is
-    /// nothing to be forced: who starts a member like this may do so each time.
+    /// Forces the new cluster. Call it before the member's log is opened. It does nothing if there is no member yet or
+    /// nothing to force, so the flag may be given at every start.
     func make() throws {
         let view = try self.state.view()
         let applied = view.numbers.applied
         let known = try? MemberIdentity(in: self.directory)
-        // Nobody else is there to know who it was.
+        // If the identity is lost, a new one will do: no other member knows the old one.
         let identity = known ?? .drawn()
         let own = NodeID(identity.member)
         let members = try view.membership()?.all ?? [own]
-        // A young state may have gone back to where nothing was applied; the log has everything then.
+        // A new state may have been rolled back to before its first entry; then the log has everything.
         guard applied.index > .zero || members != [own] else { return }
         if members == [own], try self.logGoesOn(from: applied.index) { return }
         let log = try WriteAheadLog.salvage(self.logDisk, after: applied.index)
@@ -59,7 +59,7 @@ struct ForcedCluster {
     private static func soleMembership(_ own: NodeID, _ records: [MemberRecord]) throws -> MembershipChange {
         let known = records.first { $0.id == own && !$0.record.isEmpty }
         var member = try known.map { try Etcd.Member(protobuf: $0.record) } ?? Etcd.Member { $0.id = own.rawValue }
-        // One that was still learning has to lead now.
+        // A learner must become a voter to lead.
         member.isLearner = false
         return MembershipChange(
             membership: Membership(voters: [own]),

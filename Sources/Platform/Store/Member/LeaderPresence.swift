@@ -2,17 +2,17 @@ internal import Synchronization
 
 /// A has-leader flag for requests that require a leader; checking it is a one-byte load.
 ///
-/// Fed by the log's thread. Streams learn of a leader's loss only once none was there for some time, as in etcd: it is
-/// cheaper for all to wait for a new one than to come again.
+/// The log thread updates it. As in etcd, streams are ended only after there has been no leader for some time, because
+/// waiting for a new one is cheaper than reconnecting.
 final class LeaderPresence: Sendable {
-    /// For how many election timeouts there may be no leader before streams end: etcd's number.
+    /// The number of election timeouts without a leader after which streams end, as in etcd.
     static let timeoutsMax = 3
 
     private struct State {
         var ticksWithout = 0
         var nextID: UInt64 = 0
         var waiting: [UInt64: CheckedContinuation<Void, any Error>] = [:]
-        /// Streams that ended before they came to wait.
+        /// The streams that were cancelled before they began to wait.
         var cancelled: Set<UInt64> = []
     }
 
@@ -27,7 +27,7 @@ final class LeaderPresence: Sendable {
         if hasLeader { self.state.withLock { $0.ticksWithout = 0 } }
     }
 
-    /// A tick went by. Ends who waits once there were `ticksMax` without a leader.
+    /// Counts a tick, and fails all waiting streams after `ticksMax` ticks without a leader.
     func tick(ticksMax: Int) {
         guard !self.hasLeader else { return }
         let lost = self.state.withLock { state -> [CheckedContinuation<Void, any Error>] in
@@ -39,7 +39,7 @@ final class LeaderPresence: Sendable {
         for stream in lost { stream.resume(throwing: StoreError(.unavailable, EtcdText.noLeader)) }
     }
 
-    /// Waits until the leader is lost, and throws then; or with its task.
+    /// Waits until the leader is lost or the task is cancelled, and then throws.
     func waitForLoss() async throws {
         let id = self.state.withLock { state in
             state.nextID += 1

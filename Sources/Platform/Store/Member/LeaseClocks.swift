@@ -31,13 +31,13 @@ final class LeaseClocks: Sendable {
         self.machine.withLock { $0.retry(id, now: now) }
     }
 
-    /// Renews a lease; nil when it has lapsed or never was.
+    /// Renews a lease. Returns nil if it has expired or does not exist.
     func renew(_ id: Int64) -> LeaseMachine.Renewal? {
         let now = self.clock.now()
         return self.machine.withLock { $0.renew(id, now: now) }
     }
 
-    /// Seconds until the lease lapses; nil when it does not run.
+    /// Returns the seconds until a lease expires; nil if its clock is not running.
     func remaining(_ id: Int64) -> Int64? {
         let now = self.clock.now()
         return self.machine.withLock { $0.remaining(id, now: now) }
@@ -48,8 +48,8 @@ final class LeaseClocks: Sendable {
         return self.machine.withLock { $0.takeLapsed(now: now, limit: Self.lapsedMax) }
     }
 
-    /// Names what is due to `send`, which must not wait. Nobody renews meanwhile: what a renewal then sends comes after
-    /// the checkpoint that it takes back.
+    /// Passes the due checkpoints to `send`, which must not block. Renewals are locked out meanwhile, so a renewal's
+    /// proposal always follows the checkpoint that it resets.
     func takeCheckpoints(_ send: ([LeaseCheckpoint]) -> Void) {
         let now = self.clock.now()
         self.machine.withLock { machine in

@@ -8,7 +8,7 @@ struct LogAndState {
     let membership: Membership
     let memberRecords: [MemberRecord]
 
-    /// Looks at both. Throws `.corrupt` when they can not belong together.
+    /// Reconciles the log with the state. Throws `.corrupt` if they cannot belong together.
     init(log: WriteAheadLog, contents: LogContents, state: StateFile) throws {
         let view = try state.view()
         self.numbers = view.numbers
@@ -30,7 +30,7 @@ struct LogAndState {
         self.contents = contents
     }
 
-    /// The member's Raft.
+    /// Creates the member's Raft node.
     func makeNode(_ identity: MemberIdentity, electionTicks: Int) throws -> RaftNode {
         var settings = RaftSettings(id: NodeID(identity.member), seed: identity.member)
         settings.electionTicks = electionTicks

@@ -2,7 +2,7 @@ internal import MVCC
 internal import Raft
 
 extension LogThread {
-    /// An entry to apply, and who waits for it.
+    /// A committed entry to apply, with the request that waits for it.
     struct Committed: Sendable {
         var entry: LogEntry
         var proposal: Proposal?
@@ -14,7 +14,7 @@ extension LogThread {
             self.membershipRequest?.answer.respond(.failure(error))
         }
 
-        /// The command that the entry carries. Who proposed it knows it, if it is the same that came out of the log.
+        /// Returns the entry's command. A local proposal with the same data saves decoding it.
         func command() throws(MVCCError) -> Command {
             if let proposal, proposal.data == self.entry.data { return proposal.command }
             return try Proposal.command(in: self.entry.data)

@@ -32,7 +32,7 @@ extension LogThread {
     }
 
     func propose(_ proposal: Proposal, deadline: Duration) {
-        // Letting go of it is the answer.
+        // Releasing an unwanted proposal answers it.
         guard proposal.isWanted() else { return }
         guard !self.context.status.isDiskFull else {
             proposal.respond(.failure(StoreError(.noSpace, EtcdText.noSpace)))
@@ -55,7 +55,7 @@ extension LogThread {
     func receive(_ message: RaftMessage) throws {
         guard !self.context.peers.isRemoved(message.from) else { return }
         guard self.unwritten == nil else {
-            // Lost, as on the line: it is said again.
+            // Drop the message as the network might; Raft sends it again.
             if case .snapshot(let snapshot) = message.body { self.context.snapshots.remove(snapshot) }
             return
         }
@@ -63,7 +63,7 @@ extension LogThread {
         try self.node.step(message)
         if self.node.leader != knewLeader { self.retryWithLeader() }
         guard case .snapshot(let snapshot) = message.body else { return }
-        // If it is to be installed, this does it, unless the disk is full; if not, nobody needs the file.
+        // This installs the snapshot if Raft accepted it. Its file is then needed only if the disk was full.
         try self.work()
         if self.unwritten?.ready.snapshot == nil { self.context.snapshots.remove(snapshot) }
     }

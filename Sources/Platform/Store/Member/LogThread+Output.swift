@@ -13,7 +13,7 @@ extension LogThread {
             } else {
                 ready = self.node.ready()
                 if ready.isEmpty { break }
-                // Before entries are handed out, so that whoever applies one knows the term it came about in.
+                // Update the status before entries are handed out, so that the apply thread knows their term.
                 self.context.status.update(self.node)
                 self.context.peers.send(ready.earlyMessages)
             }
@@ -30,8 +30,8 @@ extension LogThread {
         self.context.status.metrics.proposalsPending.store(self.waiting.count, ordering: .relaxed)
     }
 
-    /// Makes what must be durable so. Returns false, and keeps it for later, if the disk has no room for it; any other
-    /// failure is the end, above all that of a sync.
+    /// Persists a `Ready`. Returns false, and keeps it for a retry, if the disk is full. Any other failure is fatal,
+    /// especially that of a sync.
     private func write(_ ready: Ready) throws -> Bool {
         do {
             if let snapshot = ready.snapshot { try self.install(snapshot, ready.hardState) }
@@ -48,12 +48,12 @@ extension LogThread {
                     metadata: ["error": "\(error)"]
                 )
                 self.context.status.update(isLogStalled: true)
-                // They may be written one day. Nobody can wait for that.
+                // The proposals may be written later, but their clients cannot wait that long.
                 for proposal in self.waiting.takeAll() {
                     proposal.respond(.failure(StoreError(.unavailable, EtcdText.timeout)))
                 }
             }
-            // A checkpoint lets go of what the log has before it.
+            // A checkpoint lets the log release its older segments.
             self.context.outbox.put(.makeRoom)
             self.unwritten = (ready, self.context.clock.now() + Self.retryInterval)
             return false
@@ -86,7 +86,7 @@ extension LogThread {
         for (proposal, deadline) in lost { self.propose(proposal, deadline: deadline) }
         self.handedOut = last.index
         if committed.count <= Self.inPlaceMax, self.isAlone, self.applyInPlace?(committed) == true {
-            // Done.
+            // The entries were applied on this thread.
         } else if !self.context.outbox.put(.apply(committed)) {
             // The state failed; the log has them, so a later start applies them.
             let failure = self.context.status.now.failure ?? StoreError(.stopped, EtcdText.stopped)
@@ -95,7 +95,7 @@ extension LogThread {
         self.compact(through: last.index)
     }
 
-    /// Lets go of entries in memory that nobody will ask for: a sole member never has to send any.
+    /// Drops the in-memory entries that no peer will ask for. A sole member never has to send any.
     func compact(through index: LogIndex) {
         let kept = self.isAlone ? 0 : self.context.entriesKeptForPeers
         guard self.handedOut.rawValue > UInt64(kept) else { return }

@@ -31,7 +31,7 @@ extension LogThread {
         self.node.sendSnapshot(snapshot, to: peer)
     }
 
-    /// Puts a snapshot in place of state and log. The state is durable before the log is given up.
+    /// Replaces the state and the log with a snapshot. The state is durable before the log is discarded.
     func install(_ snapshot: LogSnapshot, _ hardState: HardState?) throws {
         let done = Mailbox<Result<[MemberRecord], StoreError>>()
         let path = String(decoding: snapshot.data, as: UTF8.self)
@@ -42,7 +42,7 @@ extension LogThread {
         }
         try self.membershipChanges.didInstall(try result.get())
         self.handedOut = snapshot.index
-        // Whether these are among what the snapshot stands for, nobody can tell any more.
+        // It is unknown whether the snapshot includes these proposals.
         for proposal in self.waiting.takeAll() {
             proposal.respond(.failure(StoreError(.unavailable, EtcdText.timeout)))
         }

@@ -18,10 +18,10 @@ extension LogThread {
     func tickIfDue() {
         let now = self.context.clock.now()
         guard now >= self.nextTick else { return }
-        // Ticks that were missed are not made up for: what the disk or the machine held up is nobody's silence.
+        // Missed ticks are not made up for: a slow disk or machine must not count as a peer's silence.
         self.nextTick = now + self.context.tick
         guard !self.needsNoTicks || self.unwritten != nil else { return }
-        // Who can not write is to be taken for silent, and to ask for no votes.
+        // A member that cannot write must appear silent and must not campaign.
         if self.unwritten == nil { self.node.tick() }
         self.context.status.leaderPresence.tick(ticksMax: LeaderPresence.timeoutsMax * self.context.electionTicks)
         let timeout = StoreError(.unavailable, EtcdText.timeout)

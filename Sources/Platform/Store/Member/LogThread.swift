@@ -13,18 +13,18 @@ final class LogThread {
     enum Item: Sendable {
         case propose(Proposal)
         case read(id: UInt64, PendingAnswer<Void>)
-        /// A peer says something. The data of a snapshot is the path of its file.
+        /// A message from a peer. A snapshot's data is the path of its file.
         case receive(RaftMessage)
         /// Messages to the peer are lost.
         case unreachable(NodeID)
-        /// A peer says that this member does not take part any more.
+        /// A peer reports that this member was removed from the cluster.
         case removed
         case changeMembership(MembershipRequest)
         case transferLeadership(to: NodeID, PendingAnswer<Void>)
         case snapshotMade(for: NodeID, StateCopy?)
-        /// The peer has the snapshot, or does not.
+        /// The result of sending a snapshot to a peer.
         case snapshotSent(to: NodeID, succeeded: Bool)
-        /// The state up to here is durable without the log.
+        /// The state is durable through this index, so the log up to it can be released.
         case release(LogIndex)
         case stop
     }
@@ -45,15 +45,15 @@ final class LogThread {
         let logger: Logger
     }
 
-    /// A group of up to so many entries is applied in less time than it takes to wake a thread for it, about.
+    /// The largest batch that is applied in place: about as many entries as take the time of waking a thread.
     static let inPlaceMax = 32
     /// The timeout for proposals and reads: etcd's request timeout, including two election timeouts.
     private static let requestTimeout = Duration.seconds(7)
-    /// After how long it is tried again to write what the disk had no room for.
+    /// The retry interval for writes that failed on a full disk.
     static let retryInterval = Duration.milliseconds(500)
 
     let context: Context
-    /// Applies entries on this thread, if the one whose work it is has nothing to do; nil where it must not be.
+    /// Applies entries on this thread if the apply thread is idle; nil if that is not allowed.
     var applyInPlace: (([Committed]) -> Bool)?
     var node: RaftNode
     let log: WriteAheadLog
@@ -67,7 +67,7 @@ final class LogThread {
     /// were slow.
     var unwritten: (ready: Ready, retryAt: Duration)?
     var handedOut: LogIndex
-    /// By when what came in must be done.
+    /// The deadline for the requests that are being handled.
     var deadline = Duration.zero
 
     init(
@@ -91,7 +91,7 @@ final class LogThread {
         while self.turn(timeout: self.untilNextTick) {}
     }
 
-    /// Does what is to be done before anything came in. Returns false if nothing can be done after it.
+    /// Does the work that precedes the first item. Returns false if the thread cannot go on.
     func begin() -> Bool {
         self.attempt {
             if self.isAlone { self.node.campaign() }
@@ -134,7 +134,7 @@ final class LogThread {
         try self.work()
     }
 
-    /// Accepts nothing any more, and tells all who wait.
+    /// Stops accepting items and fails all waiting requests.
     func finish(_ error: StoreError) {
         self.context.status.fail(error)
         self.context.inbox.close()

@@ -22,7 +22,7 @@ final class Mailbox<Item: Sendable>: Sendable {
         let (isAccepted, mustWake) = self.state.withLock { state in
             guard !state.isClosed, state.items.count < limit else { return (false, false) }
             state.items.append(item)
-            // Whoever is in the place of the thread that waits calls it when it goes.
+            // A borrower wakes the consumer when it calls `giveBack`.
             guard !state.isBorrowed else { return (true, false) }
             defer { state.isWaiting = false }
             return (true, state.isWaiting)
@@ -31,8 +31,8 @@ final class Mailbox<Item: Sendable>: Sendable {
         return isAccepted
     }
 
-    /// Takes the place of the thread that waits, if it does and has nothing to do. It stays where it is until
-    /// `giveBack`, which must follow.
+    /// Lets the caller do the consumer's work, if the consumer is waiting and has no items. The consumer keeps waiting
+    /// until `giveBack`, which must follow.
     func borrow() -> Bool {
         self.state.withLock { state in
             guard state.isWaiting, !state.isBorrowed, !state.isClosed, state.items.isEmpty else { return false }
@@ -41,7 +41,7 @@ final class Mailbox<Item: Sendable>: Sendable {
         }
     }
 
-    /// Leaves the place again. `isCalled`: the thread is to look for itself now, and perhaps wait for another time.
+    /// Ends a `borrow`. With `isCalled`, the consumer wakes up to check for work and recompute its timeout.
     func giveBack(isCalled: Bool) {
         let mustWake = self.state.withLock { state in
             state.isBorrowed = false
@@ -53,8 +53,8 @@ final class Mailbox<Item: Sendable>: Sendable {
         if mustWake { self.arrival.signal() }
     }
 
-    /// Takes all items there are; waits for the first, at most for `timeout`, or until it is called. Nil when closed
-    /// and empty.
+    /// Takes all items. If there are none, it waits for one, for `timeout`, or for a wake-up from `giveBack`. Returns
+    /// nil if the mailbox is closed and empty.
     func takeAll(timeout: Duration?) -> [Item]? {
         var timeout = timeout
         while true {
@@ -84,7 +84,7 @@ final class Mailbox<Item: Sendable>: Sendable {
         }
     }
 
-    /// Says that the thread waits, for who takes its turns for it and so knows when it would.
+    /// Marks the consumer as waiting. It is for a simulation, which runs the consumer's turns itself.
     func markWaiting() {
         self.state.withLock { $0.isWaiting = $0.isWaiting || ($0.items.isEmpty && !$0.isClosed && !$0.isCalled) }
     }

@@ -1,7 +1,7 @@
 internal import Raft
 internal import Wire
 
-/// A change of who takes part, as clients ask for it, and etcd's rules for when it may be made.
+/// A membership change that a client requests, and etcd's rules for when it is allowed.
 enum MemberEdit: Sendable {
     case add(Etcd.Member)
     case remove(NodeID)
@@ -12,9 +12,9 @@ enum MemberEdit: Sendable {
     struct Situation {
         var members: [Etcd.Member]
         var membership: Membership
-        /// Members that have told their name, so they run.
+        /// The members that have published their name, and so have started.
         var started: Set<NodeID>
-        /// Members that the leader hears.
+        /// The members that the leader is in contact with.
         var active: Set<NodeID>
         var isRemoved: (NodeID) -> Bool
         /// The fraction of the leader's log that each member has, 0 to 1.
@@ -93,7 +93,7 @@ enum MemberEdit: Sendable {
         guard !rest.isEmpty, rest.count(where: situation.started.contains) >= quorum else {
             throw StoreError(.notEnoughStarted, EtcdText.notEnoughStarted)
         }
-        // One that is not heard may always go; another one only if those that remain can go on.
+        // An inactive member may always be removed; an active one only if the rest keep an active quorum.
         guard !situation.active.contains(id) || rest.count(where: situation.active.contains) >= quorum else {
             throw StoreError(.unhealthy, EtcdText.unhealthy)
         }

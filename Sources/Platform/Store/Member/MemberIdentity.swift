@@ -15,7 +15,7 @@ struct MemberIdentity: Hashable, Sendable {
         self.cluster = cluster
     }
 
-    /// A sole member, like no other.
+    /// Returns random IDs for a single-member cluster.
     static func drawn() -> MemberIdentity {
         MemberIdentity(member: .random(in: 1 ... .max), cluster: .random(in: 1 ... .max))
     }
@@ -33,7 +33,7 @@ struct MemberIdentity: Hashable, Sendable {
         self.cluster = bytes.span.bigEndian64(at: 8)
     }
 
-    /// Keeps the identity, durably.
+    /// Durably writes the identity.
     func store(in disk: PosixDisk) throws(StorageError) {
         var bytes: [UInt8] = []
         bytes.append(bigEndian: self.member)

@@ -4,7 +4,7 @@ internal import Synchronization
 
 /// The member's status, readable from any thread.
 final class MemberStatus: Sendable {
-    /// The numbers.
+    /// The status values that requests read.
     struct Values: Sendable {
         var term = Term(0)
         var commitIndex = LogIndex.zero
@@ -66,10 +66,10 @@ final class MemberStatus: Sendable {
     var now: Values { self.values.withLock { $0 } }
     /// The alarms that are raised, of whatever member.
     var alarms: AlarmBook { self.notes.withLock { $0.alarms } }
-    /// The version that the cluster is on its way down to, if any.
+    /// The target version of a downgrade in progress, if any.
     var downgrade: String? { self.notes.withLock { $0.downgrade } }
 
-    // What each call asks for, without the rest.
+    // These read single values for hot paths, without copying all of `Values`.
     var term: Term { self.values.withLock { $0.term } }
     var failure: StoreError? { self.values.withLock { $0.failure } }
     var isFull: Bool { self.values.withLock { $0.isFull } }
@@ -81,7 +81,7 @@ final class MemberStatus: Sendable {
     /// The error with which a command is currently rejected, if any.
     func refusal(of command: Command) -> StoreError? { self.values.withLock { $0.refusal(of: command) } }
 
-    /// Takes over what the node says of itself, save for what others report.
+    /// Updates the values that come from the Raft node.
     func update(_ node: RaftNode) {
         let id = node.id
         self.leaderPresence.update(hasLeader: node.leader != nil)

@@ -6,7 +6,7 @@ struct MemberSurroundings: Sendable {
     var logDisk: (any Disk)?
     /// True if the machine has not rebooted since the state was written; see `StateFile`.
     var trustsMemory = true
-    /// Throws `.full` when the disk is to have no room for what the state is about to write.
+    /// Called before the state is written. A simulation throws `.full` here to fake a full disk.
     var checkRoom: @Sendable () throws(StorageError) -> Void = {}
     /// The transport for peer messages; nil: the network.
     var peers: (any PeerOutbox)?
@@ -15,6 +15,6 @@ struct MemberSurroundings: Sendable {
     /// The number of applied entries kept in memory for slow followers to catch up; those further behind get a
     /// snapshot.
     var entriesKeptForPeers = 5_000
-    /// The first number for proposals and reads.
+    /// The first ID for proposals and reads.
     var firstNumber = UInt64.random(in: 1 ... .max)
 }

@@ -1,12 +1,12 @@
 internal import Raft
 internal import Wire
 
-/// Changes of membership under way, and the members by the last one that is committed. Used by the log's thread.
+/// The pending membership changes, and the member list as of the last committed one. Used by the log thread.
 struct MembershipChanges {
     private let book: MemberBook
     private var members: [Etcd.Member]
     private var underWay: [UInt64: (request: MembershipRequest, deadline: Duration)] = [:]
-    /// Asked for while another change was under way.
+    /// The requests that arrived while another change was in progress.
     private var postponed: [(request: MembershipRequest, deadline: Duration)] = []
 
     private static let requestTimeout = Duration.seconds(7)
@@ -66,7 +66,7 @@ struct MembershipChanges {
         )
     }
 
-    /// An entry is committed: the members are now those that it names. Returns who waits for it to be applied.
+    /// Takes the member list from a committed entry. Returns the request that waits for it to be applied.
     mutating func didCommit(_ entry: LogEntry) throws -> MembershipRequest? {
         guard let change = MembershipChange(encoded: entry.data) else {
             throw StoreError(.corrupt, "entry \(entry.index.rawValue) is not a configuration change")
@@ -76,7 +76,7 @@ struct MembershipChanges {
         return self.underWay.removeValue(forKey: context.request)?.request
     }
 
-    /// A snapshot took the place of the log.
+    /// Takes the member list from an installed snapshot.
     mutating func didInstall(_ records: [MemberRecord]) throws {
         self.members = try records.filter { !$0.record.isEmpty }.map { try Etcd.Member(protobuf: $0.record) }
     }

@@ -1,11 +1,11 @@
 internal import Wire
 
-/// A change of membership on its way through the log, and who waits for it.
+/// A request for a membership change on its way through the log.
 struct MembershipRequest: Sendable {
-    /// Its number among all that wait.
+    /// The request's unique ID.
     let id: UInt64
     /// The requested membership change.
     let edit: MemberEdit
-    /// Told who takes part once the change is applied.
+    /// Receives the member list once the change is applied.
     let answer: PendingAnswer<[Etcd.Member]>
 }

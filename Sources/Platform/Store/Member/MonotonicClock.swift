@@ -2,11 +2,11 @@ internal import Glibc
 
 /// Time that never runs backwards, for leases and deadlines: a duration since some fixed moment.
 package protocol MonotonicClock: Sendable {
-    /// The present.
+    /// Returns the current time.
     func now() -> Duration
 }
 
-/// The system's time since it was started, without the time it slept.
+/// The time since the system booted, excluding time suspended.
 package struct SystemMonotonicClock: MonotonicClock {
     /// Makes the clock.
     package init() {}

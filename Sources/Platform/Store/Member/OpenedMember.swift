@@ -14,7 +14,7 @@ struct OpenedMember {
     let auth: AuthState
     let book = MemberBook()
     let snapshots: SnapshotFiles
-    /// The lines to the other members; nil when there can be none.
+    /// The connections to the other members; nil without a cluster configuration.
     let network: PeerNetwork?
     let numbers: ProposalNumbers
     let spaceAlarm: SpaceAlarm
@@ -132,8 +132,8 @@ struct OpenedMember {
         )
     }
 
-    /// Reads who the member is. A new one is first noted in the state as who takes part, then by its own file: so one
-    /// that has the file never takes itself for a sole member by mistake.
+    /// Reads the member's identity, or creates it. A new member is recorded in the state's membership before its
+    /// identity file is written, so a member with that file never mistakes itself for a sole member.
     private static func identify(
         in directory: PosixDisk,
         _ state: StateFile,
@@ -157,13 +157,13 @@ struct OpenedMember {
     /// Starts the threads. They own everything from here on.
     func start() throws(StoreError) {
         let parts = ThreadParts(log: self.logThread, apply: self.applyThread)
-        // Not by its parts, which have the log's thread: neither would ever go.
+        // Capturing `parts`, which holds the log thread, would make a reference cycle.
         parts.log.applyInPlace = { [apply = self.applyThread] in apply.applyInPlace($0) }
         let end = self.end
         let directory = self.directory
         try StoreThread.start("store-apply") {
             parts.apply.run {
-                // The log's thread told it to stop as its own last act: nobody uses the directory any more.
+                // Stopping this thread was the log thread's last act, so nobody uses the directory any more.
                 directory.unlock()
                 end.signal()
             }

@@ -1,9 +1,9 @@
 internal import Synchronization
 
-/// Somebody who waits for a result, across threads.
+/// A callback that waits for a result from another thread.
 ///
-/// Whoever waits is answered exactly once: one that is let go of without an answer, because a thread ended, answers
-/// that the store is stopped.
+/// It is answered exactly once. If it is released without an answer, because a thread ended, it reports that the store
+/// has stopped.
 final class PendingAnswer<Value: Sendable>: Sendable {
     typealias Answer = Result<Value, StoreError>
 
@@ -18,7 +18,7 @@ final class PendingAnswer<Value: Sendable>: Sendable {
         self.respond(.failure(StoreError(.stopped, EtcdText.stopped)))
     }
 
-    /// Nobody waits any more.
+    /// Removes the callback, so that it is never called.
     func withdraw() {
         self.waiting.withLock { $0 = nil }
     }

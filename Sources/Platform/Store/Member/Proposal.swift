@@ -2,23 +2,23 @@ internal import MVCC
 internal import Raft
 internal import Synchronization
 
-/// A command on its way through the log, and who waits for its result.
+/// A command on its way through the log, with the callback that waits for its result.
 ///
-/// The number goes with the command into the log, so that the member at which it was proposed knows it again when it
-/// is committed, whoever led at the time.
+/// The ID is written to the log with the command, so that the proposing member recognizes the entry when it is
+/// committed, whichever member was the leader.
 ///
-/// Whoever waits is answered exactly once: one that is let go of without an answer, because a thread ended, answers
-/// that the store is stopped.
+/// The callback is answered exactly once. If the proposal is released without an answer, because a thread ended, it
+/// reports that the store has stopped.
 final class Proposal: Sendable {
     typealias Answer = Result<CommandResult, StoreError>
 
-    /// Its number among all that wait.
+    /// The proposal's unique ID.
     let id: UInt64
     /// The proposed command.
     let command: Command
     /// The log entry's data: the proposal ID (8 bytes, big-endian), then the encoded command.
     let data: [UInt8]
-    /// The term in which this member must lead for it to be made; nil: whoever leads.
+    /// The term in which this member must be the leader; nil for any leader.
     let term: Term?
     /// True while the proposal is still needed; checked before each attempt. If false, it is dropped.
     let isWanted: @Sendable () -> Bool
@@ -52,7 +52,7 @@ final class Proposal: Sendable {
         self.respond(.failure(StoreError(.stopped, EtcdText.stopped)))
     }
 
-    /// Nobody is to be answered.
+    /// Removes the callback, so that it is never called.
     func withdraw() {
         self.waiting.withLock { $0 = nil }
     }
@@ -66,7 +66,7 @@ final class Proposal: Sendable {
         waiting?(answer)
     }
 
-    /// The number in an entry's data; 0 when there is none.
+    /// Returns the proposal ID in an entry's data; 0 if there is none.
     static func id(in data: [UInt8]) -> UInt64 {
         data.count < Self.prefixBytes ? 0 : data.span.bigEndian64(at: 0)
     }

@@ -1,6 +1,6 @@
 internal import Synchronization
 
-/// Draws numbers for proposals and reads: unique in this member, and unlikely to be another one's.
+/// Generates IDs for proposals and reads. They are unique in this member, and unlikely to collide with another's.
 final class ProposalNumbers: Sendable {
     private let next: Atomic<UInt64>
 

@@ -7,12 +7,12 @@ struct RecoveryAdvice {
     /// The applied state; nil if it is damaged itself.
     let state: StateFile?
 
-    /// Runs `body`; to what it throws of damage it adds the way out, and what that loses.
+    /// Runs `body`. To a corruption error it adds advice on how to recover and what that loses.
     func adding<Value>(_ body: () throws -> Value) throws -> Value {
         do {
             return try body()
         } catch {
-            // A block that can not be read any more is reported by the disk, others are found out.
+            // The disk reports unreadable blocks as I/O errors; other damage is detected as corruption.
             guard (error as? StorageError)?.isDamage ?? ((error as? StoreError)?.code == .corrupt) else { throw error }
             throw StoreError(.corrupt, "\(self.describe(error)); \(self.advice())")
         }
@@ -22,7 +22,7 @@ struct RecoveryAdvice {
         let message = (error as? StorageError)?.message ?? (error as? StoreError)?.message ?? "\(error)"
         let directory = self.configuration.dataDirectory
         if message.contains(directory) { return message }
-        // The log knows its files by their names only, and what is read of the state does not know where that is.
+        // WAL errors have only a file's name and state errors have no path, so add the directory.
         return message.contains(".wal") ? "\(directory)/log/\(message)" : "\(directory)/state: \(message)"
     }
 

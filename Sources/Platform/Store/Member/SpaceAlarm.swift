@@ -1,9 +1,9 @@
 internal import MVCC
 internal import Synchronization
 
-/// Raises the alarm that this member's state is full, so that all members refuse what would make it larger.
+/// Raises the NOSPACE alarm when this member's state is full, so that all members refuse writes that add data.
 ///
-/// Raised where the quota is met: by a write that is refused for it, and by one that is applied and fills the state.
+/// It is raised both when a write is refused for the quota and when an applied write fills the state.
 final class SpaceAlarm: Sendable {
     private let alarm: Alarm
     private let numbers: ProposalNumbers
@@ -27,7 +27,7 @@ final class SpaceAlarm: Sendable {
         }
         guard isFirst else { return }
         let command = Command.alarm(.activate(self.alarm))
-        // It may have to wait for a leader: what it says must still be true then, or it undoes what an operator did.
+        // If the proposal waits for a leader, the state must still be full then, or it would undo an operator's fix.
         let proposal = Proposal(
             id: self.numbers.draw(),
             command: command,

@@ -2,10 +2,10 @@ internal import Logging
 internal import Raft
 internal import Storage
 
-/// Opens a member's state, whatever can be made of it.
+/// Opens a member's state, recovering from damage if possible.
 ///
-/// What is damaged comes back from the newest version of the file that is whole, and the log behind that: the file as
-/// it was left, its checkpoint, or, for a sole member whose log still has everything, nothing at all.
+/// It uses the newest intact version of the file, which the log then brings up to date: the file as it was left, its
+/// checkpoint, or an empty file for a sole member whose log is still complete.
 struct StateOpening {
     let configuration: StoreMemberConfiguration
     let logDisk: any Disk
@@ -35,7 +35,7 @@ struct StateOpening {
         try StateFile(disk: disk, trustsMemory: trustsMemory, trustsFile: self.configuration.forcesNewCluster)
     }
 
-    /// Nil if the checkpoint is damaged, too.
+    /// Opens the state at its checkpoint. Returns nil if that is damaged too.
     private func openCheckpoint(_ disk: PosixDisk) throws(StorageError) -> StateFile? {
         do {
             return try self.open(disk, trustsMemory: false)

@@ -4,7 +4,7 @@ internal import RPC
 internal import Raft
 internal import Wire
 
-// What a member does as one of several.
+// The operations of a member in a multi-member cluster.
 extension StoreMember {
     /// Returns once a read of this member's state sees everything that was acknowledged, anywhere, before the call.
     ///
@@ -17,7 +17,7 @@ extension StoreMember {
         }
     }
 
-    /// The same for callers that do not wait: `respond` is called on a thread of the store's own and must not block.
+    /// Calls `respond` once a read is linearizable. It runs on one of the store's threads and must not block.
     func linearize(_ respond: @escaping @Sendable (Result<Void, StoreError>) -> Void) {
         let answer = PendingAnswer(respond)
         if !self.logInbox.put(.read(id: self.numbers.draw(), answer)) { answer.respond(.failure(self.refusal())) }
@@ -29,12 +29,12 @@ extension StoreMember {
         return status.failure == nil && status.seesEverything
     }
 
-    /// A message from a peer. Returns false if this member does not work any more.
+    /// Queues a message from a peer. Returns false if this member has stopped.
     func receive(_ message: RaftMessage) -> Bool {
         self.logInbox.put(.receive(message))
     }
 
-    /// Changes who takes part, if this member leads.
+    /// Changes the membership, if this member is the leader.
     func change(_ edit: MemberEdit) async throws -> [Etcd.Member] {
         let id = self.numbers.draw()
         return try await withCheckedThrowingContinuation { continuation in
@@ -54,7 +54,7 @@ extension StoreMember {
         }
     }
 
-    /// Does what only the leader can do: here, if this member leads, else by asking the leader.
+    /// Runs `body` if this member is the leader, and otherwise forwards the request to the leader.
     func asLeader<Request, Response>(
         _ method: RPCMethod<Request, Response>,
         request: Request,
@@ -69,10 +69,10 @@ extension StoreMember {
         return try await peer.call(method, request)
     }
 
-    /// Renews a lease, as its leader, and returns its time to live; 0 when it has lapsed or never was.
+    /// Renews a lease on the leader and returns its TTL; 0 if it has expired or does not exist.
     ///
-    /// Who does not lead any more must not renew, for another leader may have revoked the lease, or its clocks may end
-    /// it earlier. That it led all the time is what counts: otherwise it may be the other that confirmed the read.
+    /// A former leader must not renew, because the new one may have revoked the lease or may expire it earlier. This
+    /// member must lead in the same term throughout; otherwise another leader may have confirmed the read.
     func renewLease(_ id: Int64) async throws -> Int64 {
         let before = self.status.now
         guard before.isLeader else { throw StoreError(.notLeader, EtcdText.notLeader) }
@@ -81,8 +81,8 @@ extension StoreMember {
         guard after.isLeader, after.term == before.term else { throw StoreError(.notLeader, EtcdText.notLeader) }
         guard let renewal = self.clocks.renew(id) else { return 0 }
         if let checkpoint = renewal.checkpoint {
-            // The next leader is to count from now, too. Only while it is the next: one that leads already has begun
-            // with what was left, and would not hear of this before it is too late.
+            // Reset the checkpoint, so that the next leader also counts from now. That works only in this term: a
+            // leader that has already started uses the remaining TTL, and would learn of this too late.
             let end = Command.checkpointLeases([LeaseCheckpoint(id: id, remaining: 0)])
             _ = try await self.propose(end, onlyIn: before.term)
             self.clocks.didEnd(checkpoint, of: id)
@@ -90,14 +90,13 @@ extension StoreMember {
         return renewal.timeToLive
     }
 
-    /// The number of a member that is added now.
+    /// Returns the ID for a member that is added now.
     func makeMemberID(peerURLs: [String]) -> NodeID {
         let seconds = self.epochClock.secondsSinceEpoch()
         return MemberNumbers.member(peerURLs: peerURLs, token: self.token, seconds: seconds)
     }
 
-    /// Tells the cluster this member's name and where clients reach it. Returns once the cluster has heard it, which
-    /// takes as long as there is no majority.
+    /// Publishes this member's name and client URLs to the cluster. It waits for as long as there is no quorum.
     package func publish(name: String, clientURLs: [String]) async throws {
         while true {
             try Task.checkCancellation()
@@ -114,12 +113,12 @@ extension StoreMember {
         }
     }
 
-    /// Keeps the lines to the other members up until the task is cancelled.
+    /// Maintains the connections to the other members until the task is cancelled.
     func runPeers() async {
         await self.network?.run()
     }
 
-    /// The header of an answer about the cluster, which in etcd tells no revision.
+    /// Returns the header for a Cluster response, which has no revision in etcd.
     func headerWithoutRevision() -> Etcd.ResponseHeader {
         self.header(revision: 0)
     }

@@ -137,7 +137,7 @@ extension StoreMember: KeyValueStore {
     /// Waits for what a read has to see; returns the revision to read at, 0 for the newest that is here.
     private func prepareRead(at revision: Int64) async throws -> Int64 {
         if revision == ReadRevision.recent { return 0 }
-        // What was at a revision that is known here does not change any more.
+        // The data at a revision that this member has applied no longer changes.
         if revision > 0, try self.view().currentRevision >= revision { return revision }
         try await self.linearize()
         return revision

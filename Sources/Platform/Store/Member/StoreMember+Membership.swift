@@ -6,8 +6,8 @@ extension StoreMember {
     /// The members as far as this one has applied the log, by ascending ID.
     package var members: [Etcd.Member] { self.book.members }
 
-    /// True while this member is the Raft leader, and can act as one. Of several members, one that a full disk has
-    /// stalled hears nothing, so it would not learn that the others have elected another.
+    /// True while this member is the Raft leader and can act as one. In a multi-member cluster, a member that is
+    /// stalled by a full disk drops all messages, so it would not learn that the others have elected a new leader.
     package var isLeader: Bool {
         let status = self.status.now
         return status.isLeader && (status.isSole || !status.isDiskFull)

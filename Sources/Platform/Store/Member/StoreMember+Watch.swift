@@ -5,7 +5,7 @@ extension StoreMember {
     /// The number of records scanned per batch while a watch catches up.
     private static let recordsMax = 1_000
 
-    /// A watch of changes that are there, or to come.
+    /// Creates a watch from a past or future revision. Throws `.compacted` if that revision is gone.
     func makeWatch(_ range: KeyRange, from revision: Int64) throws -> HubWatch {
         let compactRevision = try self.view().compactRevision
         guard revision <= 0 || revision >= compactRevision else {
@@ -14,8 +14,8 @@ extension StoreMember {
         return self.makeUncheckedWatch(range, from: revision)
     }
 
-    /// A watch that finds out when it gets there whether the changes are still there. What the hub no longer has, it
-    /// reads from the disk.
+    /// Creates a watch without checking for compaction, which it detects when it reads. It reads changes that the hub
+    /// no longer has from the disk.
     func makeUncheckedWatch(_ range: KeyRange, from revision: Int64) -> HubWatch {
         HubWatch(range: range, from: revision, hub: self.hub, metrics: self.status.metrics) { [state = self.state] in
             try Self.changes(from: $1, in: $0, state)
@@ -36,7 +36,7 @@ extension StoreMember {
         do {
             return try view.changes(from: cursor, in: range, recordsMax: Self.recordsMax)
         } catch {
-            // Who can not be told what happened has to look at what there is, as if it had been compacted away.
+            // A watcher that cannot get a damaged event must relist, as after a compaction.
             if error.code == .damaged {
                 throw StoreError(.compacted, EtcdText.compacted, compactRevision: view.currentRevision)
             }

@@ -11,9 +11,9 @@ internal import Synchronization
 /// caller's thread, beside the writer; the file is mapped, so they block only where a page has to come from the disk.
 /// A sole member answers a write only after it is applied, which makes every later read linearizable.
 package final class StoreMember: Sendable {
-    /// Its number, drawn when its directory was made.
+    /// The member's ID, chosen when its data directory was created.
     package let memberID: UInt64
-    /// The number of the cluster it belongs to.
+    /// The ID of the member's cluster.
     package let clusterID: UInt64
 
     let state: StateFile
@@ -37,15 +37,15 @@ package final class StoreMember: Sendable {
 
     /// Opens the member in its directory, or makes a new one there, and brings the state up to date with the log.
     ///
-    /// Refuses to start on a log or state that is damaged, naming file, offset and the way out. Waits for room if the
-    /// disk is full.
+    /// Refuses to start on a log or state that is damaged, naming the file, the offset and how to recover. Waits for
+    /// room if the disk is full.
     package static func open(
         _ configuration: StoreMemberConfiguration,
         logger: Logger
     ) async throws -> StoreMember {
         let findings = try await Self.findings(configuration, logger)
         let member = try await Self.openOnceThereIsRoom(configuration, findings: findings, logger: logger)
-        // Others are heard only once the peers' port is served, so a member of several can not wait for them here.
+        // A member with peers cannot wait for a leader here, because the peer port is not served yet.
         if configuration.cluster == nil { try await member.waitUntilLeading() }
         return member
     }
@@ -69,8 +69,8 @@ package final class StoreMember: Sendable {
         }
     }
 
-    /// Returns once the whole log is applied, and this member, which is alone, leads. That takes as long as it takes:
-    /// on a machine that is busy, or until a full disk has room. Unlike a write it goes by any alarm.
+    /// Returns once this sole member leads and the whole log is applied. It has no timeout, so it outlasts a busy
+    /// machine or a full disk. Unlike a write, it is not blocked by alarms.
     private func waitUntilLeading() async throws {
         while true {
             do {
@@ -82,7 +82,7 @@ package final class StoreMember: Sendable {
         }
     }
 
-    /// Says of a member that belongs to several, and was not told how to reach them, what to do.
+    /// Adds advice to the error if the member has peers but no cluster configuration.
     private func loneliness(_ error: StoreError) -> StoreError {
         let count = self.book.members.count
         guard count > 1 else { return error }
@@ -127,7 +127,7 @@ package final class StoreMember: Sendable {
         }
     }
 
-    /// The face of a member whose threads somebody drives.
+    /// Wraps an opened member whose threads the caller runs.
     init(_ opened: OpenedMember, _ configuration: StoreMemberConfiguration, logger: Logger) {
         self.memberID = opened.identity.member
         self.clusterID = opened.identity.cluster
@@ -161,8 +161,8 @@ package final class StoreMember: Sendable {
         await self.end.wait()
     }
 
-    /// The alarms that are raised, and this member's own for as long as they are true: `NOSPACE` while its disk is
-    /// full, `CORRUPT` while some of its values are damaged, which stops no writes.
+    /// The active alarms, plus this member's local ones while they apply: `NOSPACE` while its disk is full, and
+    /// `CORRUPT` while some of its values are damaged, which does not block writes.
     var alarms: [Alarm] {
         var book = self.status.alarms
         if self.status.isDiskFull { _ = book.apply(.activate(Alarm(.noSpace, of: self.memberID))) }
@@ -170,16 +170,15 @@ package final class StoreMember: Sendable {
         return book.all
     }
 
-    /// Waits until the member does not work any more, by its own or its cluster's doing, such as a disk that failed;
-    /// throws why.
+    /// Waits until the member stops, as after a disk failure or its removal from the cluster, and throws the reason.
     package func waitForEnd() async throws {
         await self.end.waitUnlessCancelled()
         try Task.checkCancellation()
         if let failure = self.status.failure { throw failure }
     }
 
-    /// Puts a command through the log as it is and returns what applying it resulted in; throws if it was refused.
-    /// - Parameter term: the term in which this member must lead for it to be made; nil: whoever leads.
+    /// Proposes a command unchanged and returns the result of applying it. Throws if it was refused.
+    /// - Parameter term: the term in which this member must be the leader; nil for any leader.
     func submit(_ command: Command, onlyIn term: Term? = nil) async throws -> CommandResult {
         try await withCheckedThrowingContinuation { continuation in
             do {
@@ -190,8 +189,8 @@ package final class StoreMember: Sendable {
         }
     }
 
-    /// The same for callers that do not wait: `respond` is called on a thread of the store's own and must not block. It
-    /// is not called when this throws.
+    /// Proposes a command without waiting. `respond` is called on one of the store's threads and must not block. It is
+    /// not called if this throws.
     func propose(
         _ command: Command,
         onlyIn term: Term? = nil,
@@ -206,7 +205,7 @@ package final class StoreMember: Sendable {
             respond(self.refusing(answer))
         }
         guard proposal.commandBytes <= Self.requestBytesMax else {
-            // It must not be answered as well, as it is when it is let go of.
+            // Releasing the proposal would otherwise call `respond` in addition to the throw.
             proposal.withdraw()
             throw StoreError(.requestTooLarge, EtcdText.requestTooLarge)
         }
@@ -215,7 +214,7 @@ package final class StoreMember: Sendable {
         }
     }
 
-    /// A result that is a refusal as the error it is to the caller.
+    /// Converts a result that is a refusal into an error.
     private func refusing(_ answer: Result<CommandResult, StoreError>) -> Result<CommandResult, StoreError> {
         if case .success(.authRefused(let refusal)) = answer { return .failure(StoreError(refusal)) }
         guard case .success(.refused(let error)) = answer else { return answer }
@@ -241,7 +240,7 @@ package final class StoreMember: Sendable {
         }
     }
 
-    /// Waits until what only revisions below a compacted one needed is removed from this member's state.
+    /// Waits until the records compacted at `revision` are removed from this member's state.
     func waitForSweep(through revision: Int64) async throws {
         try await withCheckedThrowingContinuation { (continuation: CheckedContinuation<Void, any Error>) in
             let answer = PendingAnswer<Void> { continuation.resume(with: $0) }

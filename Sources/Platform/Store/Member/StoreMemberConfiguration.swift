@@ -6,9 +6,10 @@ package struct StoreMemberConfiguration: Sendable {
     package var quotaBytes: Int = 2 << 30
     /// The WAL segment size.
     package var segmentBytes: Int = 16 << 20
-    /// After how many bytes of applied entries a checkpoint of the state is taken and the log before it removed.
+    /// The bytes of applied entries after which the state is checkpointed and the log before that is removed.
     package var checkpointBytes: Int = 32 << 20
-    /// After how many bytes written to the state's file one is taken, too: as many more the file takes than it holds.
+    /// The bytes written to the state file that also trigger a checkpoint. The file can be this much larger than its
+    /// data.
     package var stateWrittenBytes: Int = 32 << 20
     /// The bytes of recent history kept in memory for watchers.
     package var watchWindowBytes: Int = 16 << 20
@@ -25,7 +26,7 @@ package struct StoreMemberConfiguration: Sendable {
     package var startCommand: String
     /// The authentication settings, used once authentication is enabled.
     package var auth = StoreAuthConfiguration()
-    /// After how long without a renewal the cluster is told what is left of a lease: etcd's interval.
+    /// The time without a renewal after which a lease's remaining TTL is checkpointed, as in etcd.
     package var leaseCheckpointInterval: Duration = .seconds(300)
     /// The clock for lease expiry.
     package var clock: any MonotonicClock = SystemMonotonicClock()

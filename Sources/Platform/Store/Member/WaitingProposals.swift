@@ -15,13 +15,13 @@ struct WaitingProposals {
 
     var count: Int { self.underWay.count + self.postponed.count }
 
-    /// A proposal is on its way into the log, by the leader of `term` if ever.
+    /// Records a proposal that was passed to the leader of `term`.
     mutating func add(_ proposal: Proposal, in term: Term, deadline: Duration) {
         self.underWay[proposal.id] = UnderWay(proposal: proposal, term: term, deadline: deadline)
         self.deadlines.append((deadline, proposal.id))
     }
 
-    /// There is nobody to give it to now.
+    /// Holds a proposal until a leader can take it.
     mutating func postpone(_ proposal: Proposal, deadline: Duration) {
         self.postponed.append((proposal, deadline))
     }
@@ -41,8 +41,8 @@ struct WaitingProposals {
         return proposal
     }
 
-    /// The log goes on with an entry of `term`: what an earlier leader was to put into it and is not there, is lost. It
-    /// may be proposed again without being done twice.
+    /// Removes and returns the proposals of terms before `term`, whose first entry was just committed. They are lost,
+    /// so they can be proposed again without being applied twice.
     mutating func takeLost(before term: Term) -> [(proposal: Proposal, deadline: Duration)] {
         let lost = self.underWay.filter { $0.value.term < term }.keys.sorted()
         return lost.compactMap { id in

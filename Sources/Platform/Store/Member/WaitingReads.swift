@@ -3,7 +3,7 @@ internal import Raft
 /// Linearizable reads: asked of the leader, confirmed at an index, and answered once that index is applied here.
 /// Used by the log's thread.
 struct WaitingReads {
-    /// A read that a majority stands behind.
+    /// A read whose index a quorum has confirmed.
     struct Confirmed {
         var index: LogIndex
         var answer: PendingAnswer<Void>
@@ -20,7 +20,7 @@ struct WaitingReads {
         self.asked[id] = (answer, deadline)
     }
 
-    /// There is no leader to ask now.
+    /// Holds a read until there is a leader to ask.
     mutating func postpone(_ id: UInt64) {
         if self.asked[id] != nil { self.postponed.append(id) }
     }
@@ -37,7 +37,7 @@ struct WaitingReads {
         }
     }
 
-    /// Confirmed reads for which all that they must see has gone to be applied.
+    /// Removes and returns the confirmed reads whose entries have all been handed to the apply thread.
     mutating func takeConfirmed(through index: LogIndex) -> [Confirmed] {
         guard !self.confirmed.isEmpty else { return [] }
         let ready = self.confirmed.filter { $0.index <= index }

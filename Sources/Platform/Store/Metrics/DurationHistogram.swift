@@ -4,7 +4,7 @@ internal import Synchronization
 final class DurationHistogram: Sendable {
     /// A snapshot of the histogram's counts.
     struct Snapshot: Sendable {
-        /// Upper bound of each class in seconds, and how many were in it or in a shorter one.
+        /// Each bucket's upper bound in seconds, with its cumulative count.
         var classes: [(bound: Double, count: UInt64)]
         var count: UInt64
         var sumSeconds: Double
@@ -12,11 +12,11 @@ final class DurationHistogram: Sendable {
 
     private static let classesCount = 14
 
-    // 14 classes, then all that took longer.
+    // There are 14 buckets, followed by one for all longer durations.
     private let counts = Mutex([UInt64](repeating: 0, count: DurationHistogram.classesCount + 1))
     private let sum = Atomic<UInt64>(0)
 
-    /// Counts one. Called once a group of writes, so a lock that nobody else holds is cheap enough.
+    /// Records a duration. It is called once per group commit, so an uncontended lock is cheap enough.
     func record(_ duration: Duration) {
         let nanoseconds = Self.nanoseconds(duration)
         var position = 0

@@ -1,8 +1,8 @@
 internal import RPC
 
 extension MetricsText {
-    /// Adds what was counted of the calls of every method, under the names and labels that gRPC servers usually have,
-    /// etcd's among them. What never happened is there with 0, so that rates can be told from the first time on.
+    /// Adds the call metrics of every method, with the standard gRPC server names and labels, which etcd uses too.
+    /// Counters that are still 0 are included, so that rates can be computed from the first increment.
     mutating func add(calls methods: [GRPCMethodCounts]) {
         let labelled = methods.map { ($0, Self.labels($0)) }
         self.add(

@@ -1,4 +1,4 @@
-/// Metrics in Prometheus' text form: each with its meaning and its kind before its values.
+/// A builder for Prometheus' text format, which puts each metric's HELP and TYPE lines before its values.
 struct MetricsText {
     /// The Prometheus metric type.
     enum Kind: String {

@@ -2,16 +2,16 @@ internal import Glibc
 
 /// This process's resource usage, as the kernel accounts it; see proc(5).
 package struct ProcessUsage {
-    /// Memory that is resident.
+    /// The resident memory in bytes.
     package var residentBytes: Int
-    /// Address space.
+    /// The virtual memory in bytes.
     package var virtualBytes: Int
-    /// Time on processors.
+    /// The user and system CPU time in seconds.
     package var cpuSeconds: Double
     /// The process start time, in seconds since 1970.
     package var startSeconds: Double
 
-    /// Looks at it now; nil where there is no `/proc`.
+    /// Reads the current usage. Returns nil if there is no `/proc`.
     package init?() {
         guard let own = Self.read("/proc/self/stat"), let machine = Self.read("/proc/stat") else { return nil }
         // The second field is the command's name, in parentheses, and may hold anything.

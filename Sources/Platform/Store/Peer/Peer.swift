@@ -52,7 +52,8 @@ final class Peer: Sendable {
         try await self.client.call(method, request, timeout: Self.callTimeout, metadata: self.metadata)
     }
 
-    /// Sends what comes in until it is closed. A broken stream is made anew; what waited for it is lost, and Raft told.
+    /// Sends queued messages until the queue is closed. If the stream breaks, it drops the queued messages, notifies
+    /// Raft and reconnects.
     func run() async {
         while !Task.isCancelled, let first = await self.outgoing.takeAll() {
             do {
@@ -79,7 +80,7 @@ final class Peer: Sendable {
         let (writer, reader) = try await self.client.bidirectional(StorePeer.PeerService.raft, metadata: self.metadata)
         try await withThrowingTaskGroup(of: Void.self) { group in
             group.addTask {
-                // The other side answers only when it has had enough.
+                // The peer responds only when it ends the stream.
                 _ = try await reader.next()
                 throw GRPCStatus(.unavailable, "the peer ended the stream")
             }

@@ -5,7 +5,7 @@ internal import Synchronization
 internal import Transport
 internal import Wire
 
-/// The lines to all other members. They are there as long as `run` runs.
+/// The connections to all other members. They exist while `run` is running.
 final class PeerNetwork: PeerOutbox {
     private struct State {
         var peers: [NodeID: (peer: Peer, url: String)] = [:]
@@ -83,10 +83,10 @@ final class PeerNetwork: PeerOutbox {
         }
     }
 
-    /// The line to a member; nil when it is not known.
+    /// Returns the peer with an ID; nil if it is unknown.
     func peer(_ id: NodeID) -> Peer? { self.state.withLock { $0.peers[id]?.peer } }
 
-    /// Keeps the lines up until the task is cancelled.
+    /// Maintains the connections until the task is cancelled.
     func run() async {
         await withDiscardingTaskGroup { group in
             for await peer in self.arrivals { group.addTask { await peer.run() } }

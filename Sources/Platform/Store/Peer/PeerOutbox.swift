@@ -5,7 +5,7 @@ internal import Wire
 protocol PeerOutbox: Sendable {
     /// Sends messages, each to the member it names.
     func send(_ messages: [RaftMessage])
-    /// Takes over who takes part, and where they listen.
+    /// Updates the members and their peer URLs.
     func update(_ members: [Etcd.Member])
     /// True if the member was removed from the cluster; its messages are ignored.
     func isRemoved(_ id: NodeID) -> Bool

@@ -36,7 +36,7 @@ final class PeerOutgoing: Sendable {
         return isWhole
     }
 
-    /// Takes all that waits; waits for the first. Nil once it is closed and empty, or the task is cancelled.
+    /// Takes all queued messages, waiting for the first. Returns nil once closed and empty, or on cancellation.
     func takeAll() async -> [RaftMessage]? {
         while true {
             let taken: [RaftMessage]?? = self.state.withLock { state in
@@ -73,7 +73,7 @@ final class PeerOutgoing: Sendable {
         waiting?.resume()
     }
 
-    /// Forgets what waits: the line is broken.
+    /// Drops the queued messages after the connection broke.
     func clear() {
         self.state.withLock { state in
             state.messages = []
@@ -81,7 +81,7 @@ final class PeerOutgoing: Sendable {
         }
     }
 
-    /// Ends it: nothing is put in any more, and what waits is the last to be taken.
+    /// Stops accepting messages. Those already queued can still be taken.
     func close() {
         self.state.withLock { $0.isClosed = true }
         self.wake()

@@ -4,7 +4,7 @@ internal import Raft
 internal import Storage
 internal import Wire
 
-/// martlet.store.Peer on a member: what its peers say to it and ask of it.
+/// The martlet.store.Peer service, which receives Raft messages and requests from a member's peers.
 struct PeerService: Sendable {
     let member: StoreMember
     let logger: Logger
@@ -66,7 +66,7 @@ struct PeerService: Sendable {
                 guard let message = RaftMessage(message) else {
                     throw GRPCStatus(.invalidArgument, "invalid Raft message")
                 }
-                // One that missed its own removal learns of it here, and stops.
+                // A member that missed its own removal learns of it here, and stops.
                 guard !self.member.book.isRemoved(message.from) else {
                     throw GRPCStatus(.failedPrecondition, EtcdText.memberRemoved)
                 }
@@ -106,7 +106,7 @@ struct PeerService: Sendable {
             offset += chunk.data.count
             if chunk.underlying.has(3) { expected = chunk.checksum }
         }
-        // A copy of a state has pages, so its checksum is never that of nothing.
+        // A state copy is never empty, so its checksum is never that of no bytes.
         guard let expected, expected == checksum.value else {
             throw GRPCStatus(.dataLoss, "snapshot checksum mismatch")
         }

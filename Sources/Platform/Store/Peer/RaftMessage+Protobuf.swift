@@ -1,7 +1,7 @@
 internal import Raft
 internal import Wire
 
-// Raft's messages as they go over the wire. What is not well formed is not a message: nil.
+// The wire format of Raft messages. A malformed message decodes to nil.
 
 extension StorePeer.RaftMessage {
     init(_ message: RaftMessage) {

@@ -13,7 +13,7 @@ internal import Synchronization
 //   TxnResponse          1 header  2 succeeded  3 responses (1 range  2 put  3 delete_range  4 txn)
 
 extension OperationResult {
-    /// The answer to this operation, behind a header.
+    /// Encodes the response to this operation with the given header.
     func encoded(header: [UInt8]) -> [UInt8] {
         var writer = EtcdFieldWriter(capacity: header.count + 64)
         writer.write(1, message: header)
@@ -34,7 +34,7 @@ extension OperationResult {
         return writer.bytes
     }
 
-    /// A step's answer within that of its transaction, whose header has only the revision.
+    /// Encodes the response of one operation in a transaction. Its header has only the revision.
     private func encodedStep() -> [UInt8] {
         var header = EtcdFieldWriter(capacity: 16)
         header.write(3, self.revision)
@@ -98,7 +98,7 @@ extension StoreMember {
         return Self.framed(writer.bytes)
     }
 
-    /// A framed message of which only the header is there: the answer to most puts.
+    /// Returns a framed message with only a header, which is the response to most puts.
     private func framedHeader(revision: Int64) -> ByteBuffer {
         let header = self.encodedHeader(revision: revision)
         var frame = GRPCFrame(capacity: header.count + 2)
@@ -158,6 +158,6 @@ extension StoreMember {
         return .whole(frame.finish())
     }
 
-    /// Up to which size an answer is made as a whole.
+    /// The maximum size of a response that is built in one piece.
     private static let wholeBytesMax = 256 * 1024
 }

@@ -2,9 +2,9 @@ internal import MVCC
 internal import RPC
 internal import Wire
 
-/// etcdserverpb.Auth on a member: who may do what, and letting users in.
+/// The etcdserverpb.Auth service, which manages users and roles and authenticates clients.
 ///
-/// Passwords are hashed here, by the member that is asked: the log has the hashes only.
+/// The member that receives a password hashes it, so the log has only hashes.
 struct EtcdAuthService: Sendable {
     private let member: StoreMember
     private let passwords: Passwords
@@ -54,7 +54,7 @@ struct EtcdAuthService: Sendable {
             return Etcd.AuthUserDeleteResponse { $0.header = self.member.header() }
         }
         router.register(Etcd.AuthService.userChangePassword) { request, context in
-            // Before the work is done for who may not have it done.
+            // Check the permission before the expensive hashing.
             try await self.member.requireRoot(context)
             let hash = try await self.passwords.hash(request.password)
             try await self.change(.changePassword(user: request.name, passwordHash: hash), context)
@@ -117,14 +117,14 @@ struct EtcdAuthService: Sendable {
 
     // MARK: Questions
 
-    /// Users and roles as everybody who was answered knows them, for who may do everything.
+    /// Returns the users and roles after a linearizable read. The caller must be root.
     private func bookForRoot(_ context: RPCContext) async throws -> AuthBook {
         try await self.member.linearize()
         try await self.member.requireRoot(context)
         return self.member.auth.book
     }
 
-    /// A user. Everybody may ask for their own.
+    /// Returns a user. Callers other than root may read only their own.
     private func user(_ name: String, _ context: RPCContext) async throws -> Etcd.AuthUserGetResponse {
         try await self.member.linearize()
         let book = self.member.auth.book
@@ -137,7 +137,7 @@ struct EtcdAuthService: Sendable {
         }
     }
 
-    /// A role. Everybody may ask for those they have.
+    /// Returns a role. Callers other than root may read only the roles that they have.
     private func role(_ name: String, _ context: RPCContext) async throws -> Etcd.AuthRoleGetResponse {
         try await self.member.linearize()
         let book = self.member.auth.book
@@ -148,7 +148,7 @@ struct EtcdAuthService: Sendable {
         let all = AuthPermission(.readWrite, key: [], rangeEnd: [0])
         return Etcd.AuthRoleGetResponse { response in
             response.header = self.member.header()
-            // Whatever was granted to it, that role may do everything.
+            // The root role has all permissions, whatever was granted to it.
             response.perm = (name == AuthUser.root ? [all] : role.permissions).map { EtcdAuth.Permission($0) }
         }
     }
@@ -157,7 +157,7 @@ struct EtcdAuthService: Sendable {
 
     private func authenticate(_ request: Etcd.AuthenticateRequest) async throws -> Etcd.AuthenticateResponse {
         guard self.member.auth.isEnabled else { throw StoreError(AuthRefusal.notEnabled) }
-        // A password that was changed must not let anybody in where that is not known yet.
+        // An old password must not work on a member that has not applied the change yet.
         try await self.member.linearize()
         var matched: [UInt8]?
         var attempts = AuthAttempts()
@@ -179,17 +179,17 @@ struct EtcdAuthService: Sendable {
                     response.token = token
                 }
             } catch let error as StoreError {
-                // Where users changed while the password was looked at, it is looked at again.
+                // If users changed while the password was being checked, check it again.
                 try attempts.retry(after: error)
             }
         }
     }
 
-    /// A token, which every member knows once it has applied the entry.
+    /// Issues a token. Every member knows a simple token once it has applied its log entry.
     private func token(_ stamp: AuthStamp) async throws -> String {
         if let signed = self.member.auth.configuration.signedTokens { return try await signed.sign(stamp) }
         let letters = Array("ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz")
-        // The system's generator is one for secrets.
+        // The system's random number generator is cryptographically secure.
         let random = String((0..<16).compactMap { _ in letters.randomElement() })
         guard case .authenticated(_, let token) = try await self.member.propose(.authenticate(stamp, token: random))
         else { throw StoreError(.corrupt, "unexpected apply result type") }

@@ -2,9 +2,9 @@ internal import MVCC
 internal import RPC
 internal import Wire
 
-/// The announcement that a cluster is to run an older version, in etcd's words: one minor version down, one at a time.
+/// etcd's Downgrade call, which announces a downgrade by one minor version. Only one can be in progress.
 ///
-/// It is noted, so that all members answer alike; what other versions can read of a store is a matter of its snapshots.
+/// The target is only recorded, so that all members answer alike. Other versions get a store's data through snapshots.
 struct EtcdDowngrade: Sendable {
     let member: StoreMember
 
@@ -30,7 +30,7 @@ struct EtcdDowngrade: Sendable {
         }
     }
 
-    /// Returns the version without its last number if the cluster may go down to it.
+    /// Returns the target as `major.minor.0`. Throws if the cluster may not be downgraded to it.
     private func validate(_ version: String) async throws -> String {
         guard let target = Self.majorAndMinor(version) ?? Self.majorAndMinor(version + ".0") else {
             throw GRPCStatus(.invalidArgument, EtcdText.wrongDowngradeFormat)

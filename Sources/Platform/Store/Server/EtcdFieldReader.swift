@@ -1,5 +1,5 @@
-/// Reads the fields of an encoded message one after the other. Everything it returns is checked against the bytes there
-/// are; nil stands for what it does not know how to read.
+/// Reads the fields of a protobuf message in order, with bounds checks. Its methods return nil for input that they
+/// cannot read.
 struct EtcdFieldReader {
     private let bytes: [UInt8]
     private var position: Int
@@ -17,7 +17,7 @@ struct EtcdFieldReader {
 
     var isAtEnd: Bool { self.position == self.end }
 
-    /// A field's number and wire type in one, as the wire has them, or any other number.
+    /// Reads a varint: a field's tag or a number.
     mutating func number() -> UInt64? {
         var result: UInt64 = 0
         var shift: UInt64 = 0

@@ -20,7 +20,7 @@ struct EtcdFieldWriter {
         self.write(number, value ? 1 : 0 as UInt64)
     }
 
-    /// A message, which is there even if it is empty.
+    /// Writes a nested message, even if it is empty.
     mutating func write(_ number: UInt8, message: [UInt8]) {
         self.writePrefix(number, count: message.count)
         self.bytes.append(contentsOf: message)

@@ -58,7 +58,7 @@ struct EtcdKVService: Sendable {
         }
     }
 
-    /// Reads once the state is new enough. What is quick and needs to wait for nobody is done at once.
+    /// Reads once the state is new enough. A quick read that needs no waiting runs at once on the event loop.
     private func read(
         _ call: GRPCDirectCall,
         isSerializable: Bool,
@@ -97,7 +97,7 @@ struct EtcdKVService: Sendable {
 
     // MARK: Authentication
 
-    /// Goes on at once, unless the call has a token that this member must first find out about.
+    /// Runs `body` at once, or in a task if the call's token must first be resolved.
     private func identified(_ call: GRPCDirectCall, _ body: @escaping @Sendable () throws -> Void) throws {
         let context = call.context
         if self.member.knows(context) { return try body() }
@@ -111,7 +111,7 @@ struct EtcdKVService: Sendable {
         }
     }
 
-    /// Proposes a command on behalf of who calls, again if users changed meanwhile.
+    /// Proposes a command on behalf of the caller, and retries if users or roles changed meanwhile.
     private func propose(_ command: Command, call: GRPCDirectCall, attempts: AuthAttempts) throws {
         try self.member.propose(try self.member.authorizing(command, call.context)) { answer in
             guard case .failure(let error) = answer else { return self.finish(call, answer) }
@@ -125,7 +125,7 @@ struct EtcdKVService: Sendable {
         }
     }
 
-    /// Runs what may take its time where no connection waits for it. The server waits for the call to end.
+    /// Runs a slow read in a task, off the event loop. The server waits for the call to end.
     private func leaveLoop(_ call: GRPCDirectCall, _ body: @escaping @Sendable () throws -> EtcdReadAnswer) {
         Task {
             do {
@@ -154,7 +154,7 @@ struct EtcdKVService: Sendable {
         }
     }
 
-    /// Needs no permission, as in etcd; but a token, if there is one, must be good.
+    /// Compacts the history. As in etcd, this needs no permission, but a token, if given, must be valid.
     private func compact(
         _ request: Etcd.CompactionRequest,
         _ context: RPCContext

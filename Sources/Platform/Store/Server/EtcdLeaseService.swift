@@ -9,7 +9,7 @@ struct EtcdLeaseService: Sendable {
 
     func register(on router: GRPCRouter) {
         router.register(Etcd.LeaseService.leaseGrant) { request, context in
-            // Needs no permission, as in etcd; but a token, if there is one, must be good.
+            // As in etcd, this needs no permission, but a token, if given, must be valid.
             _ = try await self.member.identify(context)
             return try await self.grant(request)
         }
@@ -46,8 +46,8 @@ struct EtcdLeaseService: Sendable {
         }
     }
 
-    /// Renews without waiting for anybody, where nobody is to be asked; nil where that can not be, or where the request
-    /// is for the general decoder.
+    /// Renews a lease on the fast path of a sole member. Returns nil if the renewal needs other members or the log, or
+    /// if the request needs the general decoder.
     private func quickKeepAlive(_ request: [UInt8]) throws -> ByteBuffer? {
         var reader = EtcdFieldReader(request)
         guard reader.number() == 0x08, let number = reader.number(), reader.isAtEnd, self.member.seesEverything else {
@@ -55,11 +55,11 @@ struct EtcdLeaseService: Sendable {
         }
         let id = Int64(bitPattern: number)
         guard let renewal = self.member.clocks.renew(id) else { return self.member.framedKeepAlive(id, 0) }
-        // The end of a checkpoint has to go through the log.
+        // Resetting a lease checkpoint has to go through the log.
         return renewal.checkpoint == nil ? self.member.framedKeepAlive(id, renewal.timeToLive) : nil
     }
 
-    /// A lease that has lapsed is answered with 0 seconds; the stream goes on.
+    /// Renews a lease. An expired lease is answered with a TTL of 0, and the stream goes on.
     private func keepAlive(
         _ request: Etcd.LeaseKeepAliveRequest
     ) async throws -> Etcd.LeaseKeepAliveResponse {
@@ -75,7 +75,7 @@ struct EtcdLeaseService: Sendable {
         }
     }
 
-    /// Answered by the leader, whose clocks count.
+    /// Returns a lease's remaining TTL. It runs on the leader, whose clocks decide.
     func timeToLive(_ request: Etcd.LeaseTimeToLiveRequest) async throws -> Etcd.LeaseTimeToLiveResponse {
         let leases = try await self.member.leases()
         return Etcd.LeaseTimeToLiveResponse { response in

@@ -8,7 +8,7 @@ internal import Wire
 struct EtcdMaintenanceService: Sendable {
     /// The version of etcd whose behaviour is served; clients decide by it what they may ask for.
     static let version = "3.5.21"
-    /// The version on which the members of a cluster agree: without the last number.
+    /// The cluster version that the members agree on, with a patch number of 0.
     static let clusterVersion = "3.5.0"
 
     let member: StoreMember
@@ -16,11 +16,11 @@ struct EtcdMaintenanceService: Sendable {
     func register(on router: GRPCRouter) {
         router.register(Etcd.MaintenanceService.status) { _, _ in try self.status() }
         router.register(Etcd.MaintenanceService.alarm) { request, context in
-            // Everybody may look, as in etcd, whose clients do so to tell whether a member is well.
+            // Anyone may list alarms, as in etcd, whose clients do so to check a member's health.
             if request.action != .get { try await self.member.requireRoot(context) }
             return try await self.alarm(request)
         }
-        // Pages of deleted keys are used again without it, so there is never anything to do.
+        // Defragmenting does nothing, because the pages of deleted keys are reused without it.
         router.register(Etcd.MaintenanceService.defragment) { _, _ in
             Etcd.DefragmentResponse { $0.header = self.member.header() }
         }
@@ -52,7 +52,7 @@ struct EtcdMaintenanceService: Sendable {
     private func alarm(_ request: Etcd.AlarmRequest) async throws -> Etcd.AlarmResponse {
         let kind = Alarm.Kind(rawValue: UInt8(clamping: request.alarm.rawValue))
         var alarms: [Alarm] = []
-        // A kind that is not known is none that anybody can have.
+        // No member can have an alarm of an unknown type.
         let isKnown = kind != nil || request.alarm == .none
         switch request.action {
         case _ where !isKnown:
@@ -61,7 +61,7 @@ struct EtcdMaintenanceService: Sendable {
             try await self.member.linearize()
             alarms = self.member.alarms.filter { (kind ?? $0.kind) == $0.kind }
         case .activate:
-            // etcd takes an alarm of no kind for no alarm.
+            // etcd ignores the activation of an alarm of type NONE.
             if let kind { alarms = try await self.change(.activate(Alarm(kind, of: request.memberID))) }
         case .deactivate:
             alarms = try await self.change(.deactivate(member: request.memberID, kind: kind))

@@ -3,11 +3,10 @@ internal import RPC
 internal import Storage
 internal import Synchronization
 
-/// A large answer to a read, made piece by piece as the client takes it: so it needs little memory, and always the
-/// same.
+/// A large range response that is built piece by piece as the client reads it, in a small, constant amount of memory.
 ///
-/// The view that the values are taken from stays open meanwhile, and keeps old pages of the state from being used
-/// again. A client that takes too long gets the rest from a copy; see `letGo`.
+/// The view of the values stays open meanwhile, and keeps old pages of the state from being reused. A client that takes
+/// too long gets the rest from a copy; see `letGo`.
 final class EtcdRangePieces: Sendable {
     /// The maximum time that the view stays open.
     static let viewTimeout = Duration.seconds(1)
@@ -20,10 +19,10 @@ final class EtcdRangePieces: Sendable {
         var values: EtcdStoredValues
         var head: ByteBuffer?
         var tail: ByteBuffer?
-        /// The last one first.
+        /// The pieces copied by `letGo`, in reverse order.
         var copies: [ByteBuffer] = []
 
-        /// Nil after the last, or if the disk does not give them back any more: then the answer is cut off.
+        /// Returns the next piece of values; nil after the last, or after a read error, which truncates the response.
         mutating func nextValues() -> ByteBuffer? {
             guard let view = self.view else { return nil }
             let count = self.values.prefixCount(upTo: EtcdRangePieces.pieceBytes)

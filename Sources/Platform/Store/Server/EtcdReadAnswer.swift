@@ -2,8 +2,8 @@ internal import NIOCore
 
 /// The answer to a read, framed.
 enum EtcdReadAnswer: Sendable {
-    /// All of it.
+    /// The complete response.
     case whole(ByteBuffer)
-    /// So much that it is not to be in memory at once.
+    /// A response that is too large to hold in memory at once.
     case pieces(EtcdRangePieces)
 }

@@ -2,8 +2,8 @@ internal import MVCC
 internal import RPC
 internal import Wire
 
-// etcd's hottest requests from their bytes, in one pass. What is unusual about a request (a field that is rarely set or
-// that nobody knows, a mistake) is left to the general decoder, which says what is wrong with it.
+// Single-pass decoders for etcd's hottest requests. An unusual request (with a rare or unknown field, or an error) is
+// left to the general decoder, which reports what is wrong with it.
 
 extension RangeQuery {
     init(encoded bytes: [UInt8]) throws {
@@ -75,7 +75,7 @@ extension Comparison {
             case 0x10: if let number = reader.number() { target = number } else { return nil }
             case 0x1A: if let field = reader.field() { key = field } else { return nil }
             case let tag? where tag == 0x20 || tag == 0x28 || tag == 0x30:
-                // One of them may be set: a second takes the place of the first.
+                // The operands are a oneof, so leave a second one to the general decoder.
                 guard operands.isEmpty, let number = reader.number() else { return nil }
                 operands[tag] = Int64(number)
             default: return nil
@@ -101,7 +101,7 @@ extension Transaction {
         self = usual
     }
 
-    /// Conditions, and branches of one step at most, which can not contradict itself: how Kubernetes writes.
+    /// Decodes a transaction like those of Kubernetes: at most one operation per branch, so no duplicate keys.
     private init?(usual reader: inout EtcdFieldReader) {
         self.init()
         while !reader.isAtEnd {

@@ -1,7 +1,7 @@
 internal import MVCC
 internal import Wire
 
-// etcd's requests in the store's words, refused where etcd refuses them and with its texts.
+// Conversions from etcd's requests to the store's types. They reject what etcd rejects, with its error texts.
 
 extension RangeQuery {
     init(_ request: Etcd.RangeRequest) throws(StoreError) {
@@ -89,7 +89,7 @@ extension Transaction {
         if let nested = request.requestTxn {
             return .transaction(try Transaction(nested, operationsMax: operationsMax))
         }
-        // etcd's answer to a step that says nothing.
+        // This is etcd's error for an empty operation.
         throw StoreError(.keyNotFound, EtcdText.keyNotFound)
     }
 }
@@ -109,7 +109,7 @@ private struct TouchedKeys {
             case .delete(let operation):
                 try self.add(delete: operation.range)
             case .transaction(let nested):
-                // Only one of its branches runs: they may touch the same, but nothing beside them may.
+                // Only one branch runs, so the two may touch the same keys, but no other operation may.
                 let branches = [try TouchedKeys(nested.success), try TouchedKeys(nested.failure)]
                 for key in branches[0].puts.union(branches[1].puts) { try self.add(put: key) }
                 for range in branches[0].deletes + branches[1].deletes {

@@ -1,7 +1,7 @@
 internal import Raft
 internal import Wire
 
-// What the store found, in etcd's words.
+// Conversions from the store's results to etcd's responses.
 
 extension EtcdMVCC.KeyValue {
     init(_ value: StoredValue) {

@@ -42,7 +42,7 @@ final class EtcdSnapshotService: Sendable {
         return try await body()
     }
 
-    /// The database in chunks, each with how much is still to come; then the SHA-256 of all of it.
+    /// Streams the database in chunks, each with the remaining byte count, followed by its SHA-256.
     private func send(to responses: RPCWriter<Etcd.SnapshotResponse>) async throws {
         let member = self.member
         let header = member.header()
@@ -50,7 +50,7 @@ final class EtcdSnapshotService: Sendable {
         var digest = SHA256()
         var sent = 0
         while sent < snapshot.size {
-            // It was written a moment ago, so this is a copy from memory.
+            // The file was just written, so this reads from the page cache.
             let chunk = try snapshot.read(at: sent, count: Self.chunkBytes)
             digest.update(data: chunk)
             sent += chunk.count
@@ -93,7 +93,7 @@ final class EtcdSnapshotService: Sendable {
             let hash = try StoreMember.evaluate(view) { view throws(MVCCError) in
                 try EtcdHash.history(view, upTo: revision > 0 ? revision : current)
             }
-            // etcd's number where nothing was ever compacted.
+            // etcd reports -1 if nothing was ever compacted.
             return (hash, current, view.compactRevision == 0 ? -1 : view.compactRevision)
         }
         return Etcd.HashKVResponse { response in
@@ -105,8 +105,7 @@ final class EtcdSnapshotService: Sendable {
 }
 
 extension EtcdSnapshotService {
-    /// A member's store as the database of an etcd, in a file without a name: it takes disk, not memory, until it is
-    /// let go.
+    /// A member's store as an etcd database in an unlinked file. It takes disk space, not memory, until it is released.
     private struct SnapshotFile: Sendable {
         let file: any DiskFile
         /// The size in bytes.

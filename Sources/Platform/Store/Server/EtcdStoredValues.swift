@@ -1,5 +1,5 @@
-/// The values that a read found, where they lie in the mapped file: each is copied once, into an answer whose size is
-/// known before.
+/// References to a read's values in the mapped file. Each is copied once, into a response whose size is known
+/// beforehand.
 struct EtcdStoredValues {
     /// The field tag that, with the length, precedes each value in a response.
     private static let tag: UInt8 = 2 << 3 | 2

@@ -45,7 +45,7 @@ struct EtcdWatchService: Sendable {
                     stream.requestProgress()
                 }
             }
-            // The client has nothing more to ask. What it watches goes on until it lets go of the stream, as in etcd.
+            // The client has closed its sending side. As in etcd, its watches go on until it cancels the stream.
         }
     }
 }

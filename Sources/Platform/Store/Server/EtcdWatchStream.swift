@@ -4,12 +4,11 @@ internal import Storage
 internal import Synchronization
 internal import Wire
 
-/// One stream of watches. Each watch has a task, which reads from the store as fast as the client takes its events.
-/// While there is nothing to read the task waits, and what changes goes to the client without it; see
-/// `EtcdWatchReceiver`.
+/// One stream of watches. Each watch has a task that reads from the store as fast as the client takes its events. While
+/// the task is idle, changes go to the client directly; see `EtcdWatchReceiver`.
 ///
-/// State is behind a mutex, for requests and watches run side by side. A watch answers after its own events, so that
-/// "cancelled" and "progress" never overtake what they are about.
+/// A mutex guards the state, because requests and watches run concurrently. Each watch sends its own "cancelled" and
+/// "progress" responses, so they never overtake its events.
 final class EtcdWatchStream: Sendable {
     typealias Response = Etcd.WatchResponse
 
@@ -23,9 +22,9 @@ final class EtcdWatchStream: Sendable {
         /// Watches that have not yet reported, while a progress request is being answered.
         var unreported: Set<Int64> = []
         var reportedRevision = Int64.max
-        /// Watches that are told their progress from time to time, each for itself.
+        /// The watches that requested periodic progress notifications.
         var subscribed: Set<Int64> = []
-        /// Those of them that have not been told yet this time.
+        /// The subscribed watches that have not yet been notified in this round.
         var unnotified: Set<Int64> = []
     }
 
@@ -40,7 +39,7 @@ final class EtcdWatchStream: Sendable {
         self.responses = responses
     }
 
-    /// Creates a watch and tells the client. Returns what delivers its events, or nil if it was refused.
+    /// Creates a watch and confirms it to the client. Returns the closure that delivers its events; nil if refused.
     func create(_ request: Etcd.WatchCreateRequest) async throws -> (@Sendable () async throws -> Void)? {
         let range = KeyRange(key: request.key.isEmpty ? [0] : request.key, rangeEnd: request.rangeEnd)
         if let refusal = await self.refusal(of: range) {
@@ -60,7 +59,7 @@ final class EtcdWatchStream: Sendable {
         }
         let header = self.member.header(revision: revision)
         try await self.write(id, header: header) { $0.created = true }
-        // A start that is compacted is told after the creation, as etcd does.
+        // As in etcd, a compacted start revision is reported after the creation.
         let compactRevision = try self.member.view().compactRevision
         guard from >= compactRevision else {
             try await self.end(id, StoreError(.compacted, EtcdText.compacted, compactRevision: compactRevision))
@@ -71,7 +70,7 @@ final class EtcdWatchStream: Sendable {
         return { try await self.run(id, watch: watch, options: options) }
     }
 
-    /// Ends a watch; one that is not there is none of our business.
+    /// Ends a watch. An unknown ID is ignored.
     func cancel(_ id: Int64) {
         let watch = self.state.withLock { $0.watches[id] }
         watch?.cancel()

@@ -1,9 +1,9 @@
 internal import RPC
 internal import Transport
 
-/// A client's wish to be served only by a member that knows of a leader, and so of the others' changes.
+/// A client's request to be served only by a member that has a leader, and so receives the cluster's changes.
 struct LeaderRequirement: Sendable {
-    /// etcd's metadata for it.
+    /// The metadata key with which etcd clients require a leader.
     private static let key = "hasleader"
     private static let value = "true"
 

@@ -28,7 +28,7 @@ struct PlainResponse: Sendable {
         return response
     }
 
-    /// The whole head: pages of all origins may ask, as etcd lets them unless it is told otherwise.
+    /// All response headers. CORS allows every origin, as etcd does by default.
     var headers: HTTPHeaders {
         var headers: HTTPHeaders = [
             "access-control-allow-headers": "accept, content-type, authorization",

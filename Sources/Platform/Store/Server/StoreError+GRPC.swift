@@ -1,7 +1,7 @@
 package import RPC
 
 extension StoreError: GRPCStatusConvertible {
-    /// etcd's status for it; the text is the message.
+    /// The gRPC status that etcd uses for this error, with the error's message.
     package var grpcStatus: GRPCStatus { GRPCStatus(self.code.grpc, self.message) }
 }
 

@@ -36,7 +36,7 @@ struct StoreHTTPHandler: HTTPHandler {
     }
 
     private func answer(_ request: HTTPRequestHead) async -> PlainResponse {
-        // What a browser asks before it asks.
+        // An OPTIONS request is a browser's CORS preflight.
         if request.method == "OPTIONS" { return PlainResponse(status: 200, type: "", body: "") }
         let target = HTTPTarget(request.path)
         switch target.path {
@@ -97,7 +97,7 @@ extension StoreHTTPHandler {
             self.query = parts.count > 1 ? parts[1] : ""
         }
 
-        /// The values of a parameter, in order; one that is only named has an empty one.
+        /// Returns a query parameter's values, in order. A parameter without `=` has an empty value.
         func values(_ name: String) -> [Substring] {
             self.query.split(separator: "&").compactMap { parameter in
                 let parts = parameter.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)

@@ -9,11 +9,11 @@ package final class StoreServer: Sendable {
     package struct Configuration: Sendable {
         /// The listen addresses for clients.
         package var listen: [HTTPEndpoint]
-        /// Certificate, key and what is asked of clients; nil for plaintext.
+        /// The TLS configuration for clients; nil for plaintext.
         package var tls: TLSServerConfiguration?
         /// The listen addresses for peers; empty if there can be none.
         package var listenToPeers: [HTTPEndpoint] = []
-        /// Certificate, key and what is asked of peers; nil for plaintext.
+        /// The TLS configuration for peers; nil for plaintext.
         package var peerTLS: TLSServerConfiguration?
         /// The member's name in the member list.
         package var name = "default"
@@ -34,7 +34,7 @@ package final class StoreServer: Sendable {
 
     /// A server for a member that is open already, such as the one an API server in this process uses.
     ///
-    /// `clock` is what the server's own waits go by.
+    /// `clock` drives the server's own timers.
     package init(
         _ configuration: Configuration,
         member: StoreMember,
@@ -69,7 +69,7 @@ package final class StoreServer: Sendable {
         )
     }
 
-    /// The largest message of a peer: what one entry may be, and a batch of smaller ones.
+    /// The maximum size of a peer's message, which fits the largest entry or a batch of smaller ones.
     private static let peerMessageBytesMax = 256 << 20
 
     /// Serves a member's peers and keeps its connections to them, until the task is cancelled.
@@ -77,7 +77,7 @@ package final class StoreServer: Sendable {
         let router = GRPCRouter(messageBytesMax: Self.peerMessageBytesMax)
         PeerService(member: member, logger: logger).register(on: router)
         var limits = HTTPLimits()
-        // Streams of messages do not end by themselves: there is nothing to wait for.
+        // Raft streams never end by themselves, so draining them is pointless.
         limits.drainTimeout = .milliseconds(100)
         let server = try HTTPServer(
             addresses: configuration.listenToPeers,
@@ -117,7 +117,7 @@ package final class StoreServer: Sendable {
         }
     }
 
-    /// Serves clients from when the cluster knows where they reach this member, as etcd does.
+    /// Publishes this member's client URLs and then serves clients, as etcd does.
     private static func serve(_ configuration: Configuration, member: StoreMember, logger: Logger) async throws {
         try await member.publish(name: configuration.name, clientURLs: configuration.advertisedURLs)
         let server = try StoreServer(configuration, member: member, logger: logger)
@@ -126,7 +126,7 @@ package final class StoreServer: Sendable {
         try await server.run()
     }
 
-    /// Starts listening; returns where, with the port it picked if it was 0.
+    /// Starts listening and returns the bound addresses, with the chosen port in place of 0.
     @discardableResult
     package func bind() async throws -> [HTTPEndpoint] {
         try await self.server.bind()

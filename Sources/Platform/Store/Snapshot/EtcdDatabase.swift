@@ -2,13 +2,13 @@ internal import Crypto
 internal import MVCC
 internal import Storage
 
-/// An etcd's database in a file: a snapshot, which has its SHA-256 behind it, or the file `member/snap/db` of a member.
+/// An etcd database in a file: a snapshot, which ends with its SHA-256, or a member's `member/snap/db`.
 struct EtcdDatabase {
     /// A summary of the `meta` bucket, and of the others that must be read before the keys.
     struct Summary {
-        /// Up to where compaction is done; 0 if there was none.
+        /// The revision of the last finished compaction; 0 if there was none.
         var finishedCompaction: Int64 = 0
-        /// Up to where it was asked for.
+        /// The revision of the last requested compaction.
         var scheduledCompaction: Int64 = 0
         var hasAuthentication = false
         /// The revision of users and roles; 0 if it does not say.
@@ -23,12 +23,12 @@ struct EtcdDatabase {
 
     let file: BoltFile
 
-    /// Opens it and verifies its hash; without one it is refused, unless `skipsHashCheck`.
+    /// Opens the file and verifies its hash. A file without a hash is refused, unless `skipsHashCheck` is set.
     init(path: String, skipsHashCheck: Bool) throws {
         do {
             let file = try ForeignFile.open(path)
             let size = try file.size()
-            // Pages come in multiples of 512, so a hash behind them shows.
+            // Page sizes are multiples of 512, so the remainder reveals a trailing hash.
             let hasHash = size % 512 == Self.hashBytes
             let pages = hasHash ? size - Self.hashBytes : size
             if !skipsHashCheck {

@@ -4,8 +4,8 @@ internal import Storage
 
 /// Exports a member's data as the buckets of an etcd database, which etcd 3.4 and later load as the same store.
 ///
-/// Who takes part in the cluster is left out, as is the cluster's version: etcd's restore drops the one, and refuses a
-/// version newer than its own.
+/// The membership and the cluster version are left out: etcd's restore drops the former, and refuses a version newer
+/// than its own.
 struct EtcdDump {
     let view: KeyspaceView
 
@@ -33,7 +33,7 @@ struct EtcdDump {
     }
 
     private func writeKeys(to sink: some EtcdBucketSink) throws {
-        // What a compaction has not come to yet is left out here: the file says that it is finished.
+        // Leave out compacted records that are not swept yet, since the file marks the compaction as finished.
         let isSwept = self.view.numbers.sweptRevision >= self.view.compactRevision
         try self.view.visitEtcdRecords(from: Revision(main: 0)) { record throws(MVCCError) in
             if !isSwept, try self.view.isCompacted(record) { return true }

@@ -3,10 +3,10 @@ internal import Storage
 
 /// etcd's hashes of what a store holds: members that hold the same give the same number.
 enum EtcdHash {
-    /// HashKV: of what can be read at `revision`, and of the history up to it that is kept.
+    /// Computes HashKV: the hash of the data at `revision` and of the retained history up to it.
     ///
-    /// Of what is at or below the compact revision only what exists at `revision` counts, for members may differ in how
-    /// far they have removed the rest. etcd's exception: when nothing exists at `revision`, all that is kept counts.
+    /// At or below the compact revision, only records that are live at `revision` count, because members may differ in
+    /// how much of the rest they have removed. As in etcd, if no key exists at `revision`, all retained records count.
     static func history(_ view: some KeyspaceReader, upTo revision: Int64) throws(MVCCError) -> UInt32 {
         var hash = Castagnoli()
         hash.update(EtcdBucket.key)
@@ -28,7 +28,7 @@ enum EtcdHash {
         return hash.value
     }
 
-    /// Hash: of all buckets, save for how far the log is applied.
+    /// Computes Hash: the hash of all buckets, without the applied index and term.
     static func database(_ view: KeyspaceView) throws -> UInt32 {
         let sink = HashSink()
         try EtcdDump(view: view).write(to: sink)

@@ -1,10 +1,10 @@
 /// leasepb.Lease, which etcd's services do not show: 1 ID, 2 TTL, 3 RemainingTTL, all varints.
 struct EtcdLease: Hashable, Sendable {
     var id: Int64
-    /// Seconds, as granted.
+    /// The granted TTL in seconds.
     var timeToLive: Int64
 
-    /// Seconds that were left at the last checkpoint; 0: all of them.
+    /// The seconds that remained at the last checkpoint; 0 means the full TTL.
     var remaining: Int64
 
     init(id: Int64, timeToLive: Int64, remaining: Int64 = 0) {

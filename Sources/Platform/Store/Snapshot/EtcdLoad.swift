@@ -35,7 +35,7 @@ final class EtcdLoad {
         self.revision = max(1, summary.compactRevision)
     }
 
-    /// Loads all of it as what the log led to up to the entry `applied`.
+    /// Loads the whole database, and marks the state as applied up to `applied`.
     func run(applied: (index: LogIndex, term: Term), revisionBump: Int64 = 0) throws {
         let walk = BoltWalk(self.database.file)
         try walk.visitBuckets { name, bucket in
@@ -46,7 +46,7 @@ final class EtcdLoad {
                 try walk.visit(bucket) { key, value, _ in try self.addUser(key, value) }
             case EtcdBucket.authRoles where !self.dropsAuthentication:
                 try walk.visit(bucket) { key, value, _ in try self.addRole(key, value) }
-            // The others are walked all the same: damage in them is damage.
+            // The other buckets are still walked, to detect damage in them.
             default: try walk.visit(bucket) { _, _, _ in }
             }
         }

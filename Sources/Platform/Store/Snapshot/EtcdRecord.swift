@@ -3,7 +3,7 @@ internal import MVCC
 /// A change as etcd stores it.
 struct EtcdRecord {
     var key: EtcdRevisionKey
-    /// mvccpb.KeyValue; of a deletion it has the key alone.
+    /// The encoded mvccpb.KeyValue. For a deletion it has only the key.
     var value: [UInt8]
 
     /// The key that was changed.
@@ -54,7 +54,7 @@ extension KeyspaceReader {
         return try self.lastChange(before: head, at: revision)
     }
 
-    /// The same for a key whose newest state is known.
+    /// Returns the last change at or before `revision` of the key with this head; nil if none is kept.
     func lastChange(
         before head: KeyHead,
         at revision: Int64

@@ -1,6 +1,6 @@
 internal import MVCC
 
-/// A revision as etcd stores it: main 8 bytes, `_`, sub 8 bytes, big-endian; a deletion has a `t` behind.
+/// A revision as etcd stores it: main 8 bytes, `_`, sub 8 bytes, big-endian; a deletion ends with `t`.
 struct EtcdRevisionKey: Hashable, Sendable {
     var revision: Revision
     var isTombstone: Bool

@@ -2,19 +2,19 @@
 package struct SnapshotError: Error, Sendable {
     /// The kind of failure.
     package enum Code: String, Sendable, CaseIterable {
-        /// The file can not be opened or read, or the restored one not written.
+        /// The file cannot be opened or read, or the restored data cannot be written.
         case inputOutput
-        /// The file has no hash at its end, and it was not said that it need not have one.
+        /// The file has no trailing hash, and the hash check is not skipped.
         case missingHash
-        /// The file is not what the hash at its end was made of.
+        /// The file does not match its trailing hash.
         case wrongHash
-        /// The file is no etcd's database, or a damaged one.
+        /// The file is not an etcd database, or is damaged.
         case damaged
         /// The directory to restore into is there already.
         case directoryTaken
         /// The options are inconsistent.
         case invalidOption
-        /// The file holds what can not be kept.
+        /// The file holds data that cannot be restored.
         case unsupported
     }
 
@@ -29,7 +29,7 @@ package struct SnapshotError: Error, Sendable {
         self.message = message
     }
 
-    /// The file has no hash behind it, in the words of etcd's tool.
+    /// The error for a file without a trailing hash, worded as in etcd's tool.
     static let missingHash = SnapshotError(.missingHash, "snapshot missing hash but --skip-hash-check=false")
 
     /// A failure of the layers below.

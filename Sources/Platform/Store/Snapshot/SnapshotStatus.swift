@@ -12,7 +12,7 @@ package struct SnapshotStatus: Hashable, Sendable {
     /// The database size in bytes, without the trailing hash.
     package var totalBytes = 0
 
-    /// Examines a file. By default the hash behind it, if there is one, is not looked at, as in etcd.
+    /// Examines a file. As in etcd, a trailing hash is not checked by default.
     package init(path: String, checksHash: Bool = false) throws {
         let database = try EtcdDatabase(path: path, skipsHashCheck: !checksHash)
         self.totalBytes = database.file.size

@@ -16,7 +16,7 @@ package struct StoreRestore: Sendable {
         package var leases: Int
     }
 
-    /// The file.
+    /// The path of the file to restore from.
     package var path: String
     /// The directory to make.
     package var dataDirectory: String
@@ -24,8 +24,8 @@ package struct StoreRestore: Sendable {
     package var skipsHashCheck = false
     /// True to drop users and roles and leave authentication disabled.
     package var dropsAuthentication = false
-    /// A number to add to the snapshot's revision, up to which all is then marked as compacted (etcdutl's
-    /// `--bump-revision` with `--mark-compacted`): clients that have seen later revisions read anew.
+    /// A number to add to the snapshot's revision. Everything up to the result is marked as compacted, so clients that
+    /// have seen later revisions relist (etcdutl's `--bump-revision` with `--mark-compacted`).
     package var revisionBump: Int64 = 0
     /// The identity of the restored member.
     package var identity = RestoredIdentity()
@@ -36,10 +36,11 @@ package struct StoreRestore: Sendable {
         self.dataDirectory = dataDirectory
     }
 
-    /// The log goes on after this entry: who joins later then needs a snapshot, and does not replay from nothing.
+    /// The entry after which the log starts. A member that joins later thus gets a snapshot instead of replaying the
+    /// log.
     private static let base = (index: LogIndex(1), term: Term(1))
 
-    /// Restores. The directory comes to be as a whole or not at all. Blocks for as long as it takes.
+    /// Restores the data, blocking until it is done. The directory is created atomically.
     package func run() throws -> Summary {
         do {
             guard !StagedDirectory.isTaken(self.dataDirectory) else {
@@ -47,7 +48,7 @@ package struct StoreRestore: Sendable {
                 throw SnapshotError(.directoryTaken, text)
             }
             let findings = try self.identity.findings()
-            // Opened and verified before anything is made.
+            // Open and verify the file before anything is created.
             let database = try self.openDatabase()
             let summary = try database?.summary()
             let staged = try StagedDirectory(for: self.dataDirectory)
@@ -67,7 +68,7 @@ package struct StoreRestore: Sendable {
         }
     }
 
-    /// The etcd's database that the file is; nil if it is the state file of a member of ours, which has no hash either.
+    /// Opens the file as an etcd database. Returns nil if it is one of our own state files, which have no hash.
     private func openDatabase() throws -> EtcdDatabase? {
         guard try StateFile.isState(at: self.path) else {
             return try EtcdDatabase(path: self.path, skipsHashCheck: self.skipsHashCheck)
@@ -86,7 +87,7 @@ package struct StoreRestore: Sendable {
         return try self.fill(directory, from: database, summary: summary, findings: findings)
     }
 
-    /// Makes the state from that of a member which does not run.
+    /// Creates the state from the state file of a stopped member.
     private func takeOver(in directory: String, _ findings: ClusterDirectory.Findings) throws -> Summary {
         let owner = try self.lockOwner()
         defer { owner?.unlock() }
@@ -114,8 +115,8 @@ package struct StoreRestore: Sendable {
         }
     }
 
-    /// Keeps the member from running whose data directory the state file is in, if it is in one. A file that changes
-    /// while it is copied is no state.
+    /// Locks the data directory that contains the state file, if any, so that its member cannot run. A file that
+    /// changes while it is copied would be inconsistent.
     private func lockOwner() throws -> PosixDisk? {
         let directory = self.path.lastIndex(of: "/").map { String(self.path[...$0]) } ?? "./"
         let owner = try PosixDisk(path: directory + "..")

@@ -3,7 +3,7 @@ internal import Synchronization
 
 /// A watch on a hub: a range, and a cursor in the history.
 final class HubWatch: StoreWatchSource {
-    /// The next of the changes in a range that the hub no longer has; `next` is the revision to go on from.
+    /// Reads the next changes in a range that the hub no longer has. `next` is the revision to continue from.
     typealias History = @Sendable (KeyRange, _ cursor: Int64) throws -> (events: [ChangeEvent], next: Int64)
 
     private struct State {
@@ -22,8 +22,8 @@ final class HubWatch: StoreWatchSource {
     private let state: Mutex<State>
 
     /// - Parameters:
-    ///   - revision: of the first changes that are wanted; 0 for those to come.
-    ///   - metrics: count it, if they are given.
+    ///   - revision: the first revision to report; 0 for future changes only.
+    ///   - metrics: the metrics that count this watch, if any.
     init(
         range: KeyRange,
         from revision: Int64,
@@ -61,8 +61,8 @@ final class HubWatch: StoreWatchSource {
         try await self.next(receiver: nil).map { StoreWatchBatch(events: $0.map(StoreEvent.init), revision: $1) }
     }
 
-    /// The same in the words of the state. A receiver is told of changes while this waits for them: then only those
-    /// that it does not take are returned.
+    /// Returns the next MVCC events. While it waits, changes go to `receiver`, and only those that the receiver refuses
+    /// are returned.
     func next(receiver: (any WatchReceiver)?) async throws -> (events: [ChangeEvent], revision: Int64)? {
         while true {
             try Task.checkCancellation()
@@ -80,7 +80,7 @@ final class HubWatch: StoreWatchSource {
                 if let batch = self.advance(found.events, found.next) { return batch }
             case .upToDate(let revision):
                 self.note(isSlow: false)
-                // It goes on from there, whatever is compacted before it asks again.
+                // Advance the cursor now, so that a compaction before the next poll does not affect it.
                 let cursor = self.pass(revision)
                 if self.takesProgress() { return ([], revision) }
                 let resumeAt = await self.hub.park(self.id, self.range, from: cursor, receiver: receiver)
@@ -103,7 +103,7 @@ final class HubWatch: StoreWatchSource {
         return events.isEmpty ? nil : (events, next - 1)
     }
 
-    /// There was nothing up to a revision. Returns the new cursor; one that waits for the future stays where it is.
+    /// Moves the cursor past a revision without events and returns it. A cursor at a future revision stays.
     private func pass(_ revision: Int64) -> Int64 {
         self.state.withLock { state in
             state.cursor = max(state.cursor, revision + 1)

@@ -2,8 +2,7 @@ internal import MVCC
 internal import NIOCore
 internal import Synchronization
 
-/// Changes that were made known together, for all watchers of one range: what is made of them for one of the watchers
-/// is there for the others.
+/// The changes of one publication for all watchers of one range. It caches the encoded responses, which they share.
 final class WatchBatch: Sendable {
     /// The watch ID and options that a response depends on beside the events.
     struct Variant: Hashable {
@@ -15,7 +14,7 @@ final class WatchBatch: Sendable {
 
     /// The changes in the range.
     let events: [ChangeEvent]
-    /// With these, every change up to here is told.
+    /// The revision up to which all changes are delivered with this batch.
     let revision: Int64
     private let frames = Mutex<[Variant: ByteBuffer?]>([:])
 
@@ -24,7 +23,7 @@ final class WatchBatch: Sendable {
         self.revision = revision
     }
 
-    /// The answer for one kind of watcher, made when the first one asks; nil if there is nothing to say to it.
+    /// Returns the response for a variant, encoding it on first use; nil if the variant has no events.
     func frame(_ variant: Variant, _ make: (WatchBatch) -> ByteBuffer?) -> ByteBuffer? {
         self.frames.withLock { frames in
             if let known = frames[variant] { return known }

@@ -3,7 +3,7 @@ internal import Synchronization
 
 /// The watcher operations: register, poll, wait and unregister.
 extension WatchHub {
-    /// Takes a watcher in; returns its number.
+    /// Registers a watcher and returns its ID.
     func register(_ range: KeyRange) -> UInt64 {
         self.state.withLock { state in
             defer { state.nextID += 1 }
@@ -13,7 +13,7 @@ extension WatchHub {
         }
     }
 
-    /// Forgets a watcher that does not park any more.
+    /// Unregisters a watcher, which must not park again.
     func forget(_ id: UInt64, _ range: KeyRange) {
         self.state.withLock { state in
             _ = state.nudged.remove(id)
@@ -35,8 +35,8 @@ extension WatchHub {
         }
     }
 
-    /// Waits until there may be something for the watcher; returns the cursor to go on from. What its receiver takes in
-    /// the meantime is behind that.
+    /// Waits until there may be events for the watcher. Returns the cursor to continue from, which is past the changes
+    /// that its receiver took meanwhile.
     func park(
         _ id: UInt64,
         _ range: KeyRange,

@@ -3,16 +3,16 @@ internal import Synchronization
 
 /// Distributes change events to watchers. Keeps the newest in a window; a watcher is a cursor in the store's history.
 ///
-/// A watcher that has seen everything is parked. A change concerns those whose range it lies in; the others stay
-/// parked and thereby count as having seen it. One with a receiver stays parked, too, and is told; the others are
-/// woken and ask. One that is behind the window reads from the state file.
+/// A watcher that has seen everything is parked. A change affects only the watchers whose range contains it; the others
+/// stay parked and count as having seen it. An affected watcher with a receiver also stays parked and gets the change
+/// directly; the others are woken and poll. A watcher that is behind the window reads from the state file.
 final class WatchHub: Sendable {
     /// The result of a watcher's poll.
     enum Step {
         case events([ChangeEvent], next: Int64)
-        /// The changes it needs are no longer in the window.
+        /// The watcher needs changes that are no longer in the window.
         case behind
-        /// It has seen everything up to this revision.
+        /// The watcher has seen everything up to this revision.
         case upToDate(Int64)
         case ended(StoreError)
     }
@@ -55,7 +55,7 @@ final class WatchHub: Sendable {
     /// The newest revision that watchers have been told of.
     var currentRevision: Int64 { self.state.withLock { $0.window.currentRevision } }
 
-    /// The revision from which on it has all changes.
+    /// The oldest revision from which the window has all changes.
     var firstRevision: Int64 { self.state.withLock { $0.window.firstRevision } }
 
     /// All changes in a range after a revision; nil if they are not known any more.
@@ -68,8 +68,8 @@ final class WatchHub: Sendable {
 
     // MARK: Changes
 
-    /// Adds changes, each list one revision, and wakes the watchers they concern. Those that have a receiver are told
-    /// by `run`, which must follow.
+    /// Adds changes, one list per revision, and wakes the affected watchers. The caller must then pass the result to
+    /// `run`, which notifies those with a receiver.
     func publish(_ changes: [[ChangeEvent]]) -> WatchDeliveries {
         let (woken, deliveries) = self.state.withLock { state -> ([Woken], WatchDeliveries) in
             let before = state.window.currentRevision
@@ -88,7 +88,7 @@ final class WatchHub: Sendable {
         self.state.withLock { $0.window.advance(to: revision) }
     }
 
-    /// Tells the receivers.
+    /// Delivers batches to their receivers, and wakes the watchers whose receivers refuse.
     func run(_ deliveries: WatchDeliveries) {
         guard !deliveries.pending.isEmpty else { return }
         let refusing = deliveries.pending.filter { !$0.receiver.receive($0.batch) }
@@ -99,7 +99,7 @@ final class WatchHub: Sendable {
                 guard let parked = state.parked.removeValue(forKey: told.id) else { continue }
                 woken.append((told.id, parked.wake, told.cursor))
             }
-            // Those that were nudged in the meantime have heard everything by now.
+            // Watchers that were nudged meanwhile have now received everything, so they can be woken.
             for id in state.nudged.sorted() {
                 guard let parked = state.parked.removeValue(forKey: id) else { continue }
                 state.nudged.remove(id)
@@ -110,7 +110,7 @@ final class WatchHub: Sendable {
         Self.resume(woken)
     }
 
-    /// Finds whom changes concern: who is to be woken, and who is to be told.
+    /// Returns the affected watchers to wake, and the deliveries for those with a receiver.
     private static func concerned(
         _ changes: [[ChangeEvent]],
         before: Int64,
@@ -134,7 +134,7 @@ final class WatchHub: Sendable {
             for id in watchers {
                 guard let parked = state.parked[id], parked.cursor <= last.current.modRevision else { continue }
                 let cursor = max(parked.cursor, before + 1)
-                // Who waits for a revision to come may want only the later ones of these.
+                // A watcher that starts at a future revision may want only the later of these events.
                 if let receiver = parked.receiver, parked.cursor <= before + 1, weight <= Self.batchWeightMax {
                     deliveries.pending.append(
                         WatchDeliveries.Delivery(id: id, receiver: receiver, batch: batch, cursor: cursor)
@@ -152,7 +152,8 @@ final class WatchHub: Sendable {
     /// True if there is any watcher; otherwise no events need to be delivered.
     var isWatched: Bool { self.state.withLock { $0.watcherCount > 0 } }
 
-    /// The state went on to a revision, and what changed was not kept: all watchers look at it for what they missed.
+    /// Restarts the window at a revision whose changes were not kept, and wakes all watchers to catch up from the
+    /// state.
     func startOver(at revision: Int64) {
         let woken = self.state.withLock { state in
             let before = state.window.currentRevision
@@ -164,7 +165,7 @@ final class WatchHub: Sendable {
         Self.resume(woken)
     }
 
-    /// The oldest watchers first.
+    /// Resumes watchers, the oldest first.
     static func resume(_ woken: [Woken]) {
         for watcher in woken.sorted(by: { $0.id < $1.id }) { watcher.wake.resume(returning: watcher.cursor) }
     }

@@ -3,13 +3,13 @@ internal import MVCC
 
 /// An index of watchers by key range. Finds those for a key without scanning the others.
 ///
-/// Watchers of the same range form a group. Groups of one key are found by that key. The others are sorted by where
-/// they start, and each place knows the farthest end up to it: a search goes down from the last one that starts early
-/// enough, and stops where nothing before it reaches the key.
+/// Watchers of the same range form a group. Single-key groups are looked up by key. The others are sorted by their
+/// start, and each records the farthest end among itself and its predecessors. A search goes backwards from the last
+/// group that starts at or before the key, and stops when no earlier range reaches the key.
 struct WatchIndex {
     private struct Group {
         let range: KeyRange
-        /// In ascending order, so that they are told in one.
+        /// The watcher IDs in ascending order, which is the order of delivery.
         var watchers: [UInt64]
         /// The farthest end of this group's range and of all before it.
         var reach: KeyRange.End
@@ -18,7 +18,7 @@ struct WatchIndex {
     private var singles: [[UInt8]: [UInt64]] = [:]
     private var groups: [Group] = []
 
-    /// A watcher begins to want a range.
+    /// Adds a watcher of a range.
     mutating func insert(_ watcher: UInt64, _ range: KeyRange) {
         if case .single = range.end {
             Self.insert(watcher, into: &self.singles[range.start, default: []])
@@ -32,7 +32,7 @@ struct WatchIndex {
         Self.insert(watcher, into: &self.groups[place].watchers)
     }
 
-    /// A watcher does not want its range any more.
+    /// Removes a watcher of a range.
     mutating func remove(_ watcher: UInt64, _ range: KeyRange) {
         if case .single = range.end {
             self.singles[range.start]?.removeAll { $0 == watcher }
@@ -47,7 +47,7 @@ struct WatchIndex {
         self.renewReach(from: place)
     }
 
-    /// Shows the ranges in which a key lies, each with all its watchers.
+    /// Calls `body` for each range that contains the key, with the range's watchers.
     func visit(_ key: [UInt8], _ body: (KeyRange, [UInt64]) -> Void) {
         if let watchers = self.singles[key] { body(KeyRange(key: key), watchers) }
         var place = self.groups.partitionPoint { !key.lexicographicallyPrecedes($0.range.start) }
@@ -62,7 +62,7 @@ struct WatchIndex {
     // MARK: Parts
 
     private static func insert(_ watcher: UInt64, into watchers: inout [UInt64]) {
-        // Numbers are drawn in ascending order, so that it is nearly always the last.
+        // IDs are assigned in ascending order, so the new one nearly always goes last.
         let place = watchers.lastIndex { $0 < watcher }.map { $0 + 1 } ?? 0
         watchers.insert(watcher, at: place)
     }

@@ -1,6 +1,6 @@
-/// A watcher that is told of changes where they are made known, without a task that wakes up for them.
+/// A watcher that gets changes directly on the publishing thread, without waking a task.
 protocol WatchReceiver: AnyObject, Sendable {
-    /// Takes changes that it has not seen. Returns false, and has taken nothing, if it can not keep up: then its task
-    /// goes on from where it was.
+    /// Accepts a batch of new changes. Returns false, having accepted nothing, if it cannot keep up; the watch's task
+    /// then continues from its cursor.
     func receive(_ batch: WatchBatch) -> Bool
 }

@@ -5,12 +5,12 @@ package struct AdmissionCompiler: Sendable {
     /// A CEL compilation error, in Kubernetes' wording.
     package struct Fault: Error, Equatable {
         package var text: String
-        /// The compiler's complaint alone; nil where the expression compiles.
+        /// The compiler's own error text; nil if the expression compiled.
         package var complaint: String?
     }
 
     private let environment: CELEnvironment
-    /// The same without the authorizer, which messages may not ask.
+    /// The environment for message expressions, which may not use the authorizer.
     private let messageEnvironment: CELEnvironment
     /// The types of the policy's variables compiled so far.
     private var variables: [String: CELType]?
@@ -22,28 +22,28 @@ package struct AdmissionCompiler: Sendable {
         self.variables = hasVariables ? [:] : nil
     }
 
-    /// A condition or a validation, which comes to a truth value.
+    /// Compiles a match condition or a validation, which must return a Boolean.
     package func condition(_ text: String) throws(Fault) -> CELProgram {
         try self.compile(text, environment: self.environment, results: [.bool])
     }
 
-    /// A message.
+    /// Compiles a message expression, which must return a string.
     package func message(_ text: String) throws(Fault) -> CELProgram {
         try self.compile(text, environment: self.messageEnvironment, results: [.string])
     }
 
-    /// An annotation for the audit log.
+    /// Compiles an audit annotation, which must return a string or null.
     package func annotation(_ text: String) throws(Fault) -> CELProgram {
         try self.compile(text, environment: self.environment, results: [.string, .null])
     }
 
-    /// Anything.
+    /// Compiles an expression of any result type.
     package func any(_ text: String) throws(Fault) -> CELProgram {
         try self.compile(text, environment: self.environment, results: [])
     }
 
-    /// A variable, which the expressions that are compiled after it may use; one that cannot be compiled is there
-    /// for them all the same.
+    /// Compiles a variable and declares it for later expressions. If it fails to compile, it is still declared, as
+    /// `dyn`.
     package mutating func variable(_ name: String, _ text: String) throws(Fault) -> CELProgram {
         do throws(Fault) {
             let program = try self.any(text)

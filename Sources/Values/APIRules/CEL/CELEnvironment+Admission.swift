@@ -3,8 +3,8 @@ package import CEL
 extension CELEnvironment {
     /// The CEL environment for admission expressions (Kubernetes' `pkg/admission/plugin/cel/compile.go`).
     /// - Parameters:
-    ///   - object: what is known of the object and of the old one.
-    ///   - params: what is known of the parameters; nil where there are none.
+    ///   - object: the type of `object` and `oldObject`.
+    ///   - params: the type of `params`; nil if there are no parameters.
     package static func admission(
         object: CELType = .dyn,
         params: CELType? = nil,

@@ -1,6 +1,6 @@
 package import CEL
 
 extension CELEnvironment {
-    /// The language with all libraries that Kubernetes 1.32 has everywhere; variables are added by each use.
+    /// The base environment, with the libraries that Kubernetes 1.32 offers everywhere. Each use adds its variables.
     package static let kubernetes = CELEnvironment(libraries: [CELQuantity.library, CELFormat.library])
 }

@@ -1,11 +1,11 @@
 internal import CEL
 internal import KubernetesAPI
 
-/// Kubernetes' library of named formats: `format.dns1123Label().validate(text)` gives what is wrong with a text.
+/// Kubernetes' library of named formats: `format.dns1123Label().validate(text)` returns the errors in a text.
 struct CELFormat: CELObject {
     let name: String
 
-    /// By name, how long an expression that would check it is: what a check is charged by.
+    /// The length of an equivalent regular expression for each format, which determines the cost of a check.
     private static let regexSizes: [String: Int] = [
         "dns1123Label": 30, "dns1123Subdomain": 60, "dns1035Label": 30, "qualifiedName": 60, "dns1123LabelPrefix": 30,
         "dns1123SubdomainPrefix": 60, "dns1035LabelPrefix": 30, "labelValue": 40, "uri": 1_000, "uuid": 80, "byte": 90,
@@ -34,7 +34,7 @@ struct CELFormat: CELObject {
     private static let base64 =
         "^(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=|[A-Za-z0-9+/]{4})$"
 
-    /// The beginning of a name as a whole name: what it ends in need not end a name.
+    /// Turns a name prefix into a complete name for validation, because a prefix may end in `-` but a name may not.
     private static func completed(_ text: String) -> String {
         text.utf8.count > 1 && text.hasSuffix("-") ? text.dropLast(2) + "a" : text
     }

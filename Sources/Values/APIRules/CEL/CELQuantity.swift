@@ -80,6 +80,6 @@ struct CELQuantity: CELObject {
         }
     }
 
-    /// A whole number that fits.
+    /// True if the quantity is a whole number that fits into an `Int64`.
     private var isInteger: Bool { Quantity(self.quantity.value) == self.quantity }
 }

@@ -1,7 +1,7 @@
 internal import CEL
 internal import KubernetesAPI
 
-/// Kubernetes' library of semantic versions (semver.org 2.0.0), which selectors of devices have.
+/// Kubernetes' library of semantic versions (semver.org 2.0.0), which is available in device selectors.
 struct CELSemver: CELObject {
     private let numbers: [Int64]
     private let prerelease: [Substring]

@@ -27,7 +27,7 @@ extension CELType {
     }
 
     private static func field(_ name: String, of schema: MessageSchema) -> CELType? {
-        // Names are written as expressions write them.
+        // `name` is spelled as in an expression, so it may be escaped.
         for field in schema.fields {
             if field.isInline, let inner = field.message, let type = Self.field(name, of: inner) { return type }
             if let json = field.json, CELFieldName.spellings(json).contains(name) { return Self.type(of: field) }

@@ -60,7 +60,7 @@ package struct DeviceSelectorProgram: Sendable {
         return attribute.version.flatMap(CELSemver.init).map { .object($0) }
     }
 
-    /// Any domain may be asked for, so that one selector can be held against the devices of all drivers.
+    /// Groups values by domain. An unknown domain gives an empty map, so one selector works for devices of all drivers.
     private static func byDomain(_ values: [String: CELValue], driver: String) -> CELValue {
         var domains: [String: [(String, CELValue)]] = [:]
         for (name, value) in values.sorted(by: { $0.key < $1.key }) {

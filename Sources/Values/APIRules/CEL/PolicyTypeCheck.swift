@@ -2,10 +2,10 @@ internal import CEL
 package import KubernetesAPI
 internal import Wire
 
-/// Holds the expressions of a policy against the schemas of what it is about, and tells what looks wrong: that is in
-/// the policy's status, and changes nothing of what the policy does.
+/// Type-checks a policy's expressions against the schemas of the resources that it matches. The warnings go into the
+/// policy's status and do not affect its behavior.
 package enum PolicyTypeCheck {
-    /// Rules that name more types than this have only so many looked at.
+    /// The maximum number of types that are checked for one policy.
     private static let typesMax = 10
 
     /// The warnings, in the order of the expressions.

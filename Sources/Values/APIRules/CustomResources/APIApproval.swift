@@ -1,7 +1,7 @@
 internal import KubernetesAPI
 internal import Wire
 
-/// The annotation that definitions in Kubernetes' own groups must bear (KEP-2337).
+/// The API approval annotation, which CRDs in Kubernetes' own groups must have (KEP-2337).
 enum APIApproval: Equatable {
     case approved(url: String)
     case unapproved(reason: String)
@@ -10,7 +10,7 @@ enum APIApproval: Equatable {
 
     private static let annotation = "api-approved.kubernetes.io"
 
-    /// Nil where the group is not protected.
+    /// Reads a CRD's approval annotation; nil if its group is not protected.
     init?(_ definition: APIExtensionsV1.CustomResourceDefinition) {
         let group = definition.spec.group
         guard ["k8s.io", "kubernetes.io"].contains(where: { group == $0 || group.hasSuffix("." + $0) }) else {

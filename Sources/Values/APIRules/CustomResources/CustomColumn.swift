@@ -3,7 +3,7 @@ internal import Documents
 internal import KubernetesAPI
 internal import Wire
 
-/// A column that a custom resource's definition adds to its tables.
+/// An additional printer column of a CRD.
 struct CustomColumn: Sendable {
     /// The Age column, shown beside the name for versions without printer columns.
     static let age = CustomColumn(
@@ -12,7 +12,7 @@ struct CustomColumn: Sendable {
     )
 
     var column: TableColumn
-    /// Nil where the definition's is none.
+    /// The column's JSONPath; nil if the one in the CRD is invalid.
     var path: JSONPath?
 
     init(column: TableColumn, path: JSONPath?) {

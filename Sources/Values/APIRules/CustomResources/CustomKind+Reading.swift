@@ -3,9 +3,9 @@ internal import KubernetesAPI
 package import Wire
 
 extension CustomKind {
-    /// Makes an object of JSON: what the schema does not know is taken out, what is left out gets its default.
-    /// - Parameter unknownFields: gets the paths of what was taken out.
-    /// - Throws: `JSONError` where the metadata is not what every object's is.
+    /// Decodes an object from JSON, pruning unknown fields and applying defaults.
+    /// - Parameter unknownFields: receives the paths of the pruned fields.
+    /// - Throws: `JSONError` if the metadata is not valid object metadata.
     package func read(_ value: JSONValue, unknownFields: inout [String]) throws(JSONError) -> Message {
         var value = value
         unknownFields += Self.complete(&value, self.schema)
@@ -19,7 +19,7 @@ extension CustomKind {
         return message
     }
 
-    /// Returns the paths of what the schema does not know.
+    /// Prunes and defaults a value, and returns the paths of the unknown fields.
     private static func complete(_ value: inout JSONValue, _ schema: StructuralSchema) -> [String] {
         var pruner = SchemaPruner()
         pruner.prune(object: &value, schema)
@@ -29,7 +29,7 @@ extension CustomKind {
         return pruner.unknownFields + embedded.unknownFields
     }
 
-    /// Gives a stored object the form and the defaults of the version that it is stored in.
+    /// Prunes and defaults a stored object with the schema of the version that it is stored in.
     package func complete(stored value: inout JSONValue) {
         _ = Self.complete(&value, self.schema(ofStored: value))
     }
@@ -39,10 +39,10 @@ extension CustomKind {
         return self.schemas[version] ?? self.schema
     }
 
-    /// Turns a stored object into one of this version, of which it gets no defaults.
+    /// Converts a stored object to this version, without applying this version's defaults.
     private func adopt(_ value: inout JSONValue, apiVersion: String) {
         let isOther = self.schema(ofStored: value) != self.schema
-        // Where a webhook converts, what comes from the store is complete.
+        // With a conversion webhook, objects from the store are already pruned and defaulted.
         if self.converter == nil { self.complete(stored: &value) }
         if case .object(var object) = value {
             object["apiVersion"] = .string(apiVersion)
@@ -53,8 +53,8 @@ extension CustomKind {
         pruner.prune(object: &value, self.schema)
     }
 
-    /// A stored object, or one of another version, as this version has it.
-    /// - Throws: `JSONError` where it is none.
+    /// Converts a stored object, or one of another version, to this version.
+    /// - Throws: `JSONError` if the text is not a valid object.
     package func adopt(stored text: [UInt8], apiVersion: String) throws(JSONError) -> Message {
         var value = try JSONParser.parse(text)
         self.adopt(&value, apiVersion: apiVersion)
@@ -62,7 +62,8 @@ extension CustomKind {
         return try Self.message(value, unknownFields: &unknownFields)
     }
 
-    /// The same as JSON text, with its resource version; nil where it has to be decoded to say what is wrong with it.
+    /// Converts a stored object to this version's JSON text and sets its resource version. Returns nil if the text is
+    /// invalid; `adopt(stored:apiVersion:)` then gives the error.
     package func text(ofStored text: [UInt8], apiVersion: String, resourceVersion: Int64) -> [UInt8]? {
         guard case .object(var object)? = try? JSONParser.parse(text),
             case .object(var metadata)? = object["metadata"]

@@ -3,10 +3,10 @@ internal import KubernetesAPI
 internal import Wire
 
 extension CustomKind {
-    /// All that is wrong with an object.
+    /// Returns all validation errors of an object.
     /// - Parameters:
-    ///   - old: the object before the change; nil where it is new.
-    ///   - metadataErrors: they come first.
+    ///   - old: the object before the change; nil on create.
+    ///   - metadataErrors: errors in the metadata, which come first in the result.
     func errors(
         _ object: Message,
         _ resource: ResourceDefinition,
@@ -31,7 +31,7 @@ extension CustomKind {
         errors += EmbeddedObjects.errors(in: json, schema: self.schema, at: SchemaPlace())
         errors += ListElements.duplicates(json, schema: self.schema, at: SchemaPlace())
         guard self.schema.hasRules else { return errors }
-        // Expressions are written for values that are what the schema says.
+        // CEL rules assume that the values conform to the schema.
         guard !errors.contains(where: \.isStructural) else {
             let text =
                 "some validation rules were not checked because the object was invalid; correct the existing errors "
@@ -44,7 +44,8 @@ extension CustomKind {
 }
 
 extension FieldError {
-    /// The value is not of its type, not there, or too large to be looked into.
+    /// True if the error means that a value has the wrong type, is missing, is unsupported or is too large for CEL
+    /// rules.
     fileprivate var isStructural: Bool {
         switch self.code {
         case .required, .tooLong, .tooMany, .typeInvalid, .notSupported: true

@@ -14,19 +14,19 @@ package final class CustomKind: CustomFields {
         package var selector: [String]?
     }
 
-    /// The name of the definition: `crontabs.stable.example.com`.
+    /// The name of the CRD: `crontabs.stable.example.com`.
     package let definitionName: String
     /// The schema of the version.
     package let schema: StructuralSchema
     /// The schemas of all versions, in any of which objects may be stored.
     let schemas: [String: StructuralSchema]
-    /// The status is written apart from the rest.
+    /// True if the version has a `status` subresource.
     package let hasStatus: Bool
-    /// Nil where the kind has no subresource `scale`.
+    /// The paths of the `scale` subresource; nil if the version has none.
     package let scale: Scale?
     /// The version that is stored.
     package let storageVersion: String
-    /// Fields that queries may name, beside those of the metadata.
+    /// The paths of the fields that field selectors may use, besides those of the metadata.
     package let selectableFields: [String: [String]]
     /// The deprecation warning; nil if the version is not deprecated.
     package let warning: String?
@@ -62,11 +62,11 @@ package final class CustomKind: CustomFields {
         let conversion = definition.spec.conversion
         self.converter = conversion?.strategy == "Webhook" ? conversion?.webhook : nil
         let columns = version.additionalPrinterColumns.map(CustomColumn.init)
-        // The first whose path cannot be read takes all behind it along.
+        // A column with an invalid path is dropped, and so are all columns after it.
         self.columns = columns.isEmpty ? [.age] : Array(columns.prefix { $0.path != nil })
     }
 
-    /// The schemas of a definition's versions, by name: made once for the kinds of all of them.
+    /// Builds the schemas of a CRD's versions, by name. They are built once and shared by the kinds of all versions.
     static func schemas(of definition: APIExtensionsV1.CustomResourceDefinition) -> [String: StructuralSchema] {
         let schemas = definition.spec.versions.map { version in
             let schema = version.schema?.openAPIV3Schema
@@ -75,7 +75,7 @@ package final class CustomKind: CustomFields {
         return Dictionary(schemas) { first, _ in first }
     }
 
-    /// The way that a path of plain names leads: `.spec.replicas`.
+    /// Splits a simple path such as `.spec.replicas` into its names.
     private static func names(_ path: String) -> [String] {
         path.dropFirst().split(separator: ".", omittingEmptySubsequences: false).map(String.init)
     }
@@ -101,7 +101,7 @@ extension CustomKind {
         return ["apiVersion", "kind", "metadata"] + self.schema.properties.keys.filter { $0 != "status" }.sorted()
     }
 
-    /// A field's value as queries compare it.
+    /// Returns a field's value as field selectors compare it.
     package func text(ofField field: String, in object: Unstructured.Object) -> String {
         switch field {
         case "metadata.name": return object.metadata.name

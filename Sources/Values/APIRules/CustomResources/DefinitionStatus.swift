@@ -4,10 +4,10 @@ internal import Wire
 
 /// The status of a CRD: whether its names are accepted and whether it is established.
 package enum DefinitionStatus {
-    /// Holds a definition until its objects are gone.
+    /// The finalizer that keeps a CRD until its custom resources are deleted.
     package static let finalizer = "customresourcecleanup.apiextensions.k8s.io"
 
-    /// The status of a definition among all others.
+    /// Returns a CRD's status after checking its names for conflicts with the other CRDs.
     package static func accepting(
         _ definition: APIExtensionsV1.CustomResourceDefinition,
         among others: [APIExtensionsV1.CustomResourceDefinition],
@@ -46,7 +46,7 @@ package enum DefinitionStatus {
         return result.status
     }
 
-    /// Marks a definition whose deletion begins.
+    /// Adds the finalizer and the `Terminating` condition to a CRD whose deletion begins.
     package static func markForDeletion(_ definition: inout APIExtensionsV1.CustomResourceDefinition, now: Instant) {
         guard definition.metadata.deletionTimestamp == nil else { return }
         if !definition.metadata.finalizers.contains(Self.finalizer) {
@@ -56,7 +56,7 @@ package enum DefinitionStatus {
         definition.set("Terminating", status: "True", reason: "InstanceDeletionPending", message: message, now: now)
     }
 
-    /// Notes that objects may be stored in the version that the definition names for it.
+    /// Adds the CRD's storage version to `status.storedVersions`.
     static func noteStoredVersion(_ definition: inout APIExtensionsV1.CustomResourceDefinition) {
         guard let stored = definition.spec.versions.first(where: \.storage)?.name,
             !definition.status.storedVersions.contains(stored)
@@ -64,7 +64,7 @@ package enum DefinitionStatus {
         definition.status.storedVersions.append(stored)
     }
 
-    /// The names that others have been given.
+    /// The names that have been accepted for other CRDs.
     private struct Taken {
         var resources: TextSet = []
         var kinds: TextSet = []
@@ -115,7 +115,7 @@ package enum DefinitionStatus {
 }
 
 extension APIExtensionsV1.CustomResourceDefinition {
-    /// Sets a condition; its time changes with its status.
+    /// Sets a condition. Its transition time changes only if its status does.
     package mutating func set(_ type: String, status: String, reason: String, message: String, now: Instant) {
         let place = self.status.conditions.firstIndex { $0.type == type }
         let known = place.map { self.status.conditions[$0] }

@@ -2,12 +2,13 @@ internal import Documents
 internal import KubernetesAPI
 internal import Wire
 
-/// The objects inside of custom resources (`x-kubernetes-embedded-resource`), which have what every object has.
+/// Prunes and validates the objects embedded in custom resources (`x-kubernetes-embedded-resource`), which have their
+/// own `apiVersion`, `kind` and `metadata`.
 struct EmbeddedObjects {
-    /// The paths of what was taken out: `spec.template.metadata.color`.
+    /// The paths of the pruned fields: `spec.template.metadata.color`.
     private(set) var unknownFields: [String] = []
 
-    /// Takes out of their metadata what no object's has. What is no metadata at all is left for `errors` to tell of.
+    /// Removes unknown fields from the metadata of embedded objects. Malformed metadata is left for `errors` to report.
     mutating func prune(_ value: inout JSONValue, schema: StructuralSchema, at place: SchemaPlace = SchemaPlace()) {
         guard schema.hasEmbedded else { return }
         switch value {
@@ -23,7 +24,8 @@ struct EmbeddedObjects {
                 var decoder = MessageJSONDecoder()
                 if let message = try? decoder.decode(metadata, as: MetaV1.ObjectMeta.schema) {
                     var members = message.jsonValue.object ?? [:]
-                    // Only what the store itself writes says that there is no such moment.
+                    // Embedded metadata omits an unset `creationTimestamp`; only the store's own output writes it as
+                    // null.
                     if members["creationTimestamp"] == .null { members["creationTimestamp"] = nil }
                     object["metadata"] = .object(members)
                     let path = place.child("metadata")

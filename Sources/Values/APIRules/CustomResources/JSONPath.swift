@@ -1,22 +1,22 @@
 internal import Documents
 
-/// A way to values inside of JSON, in kubectl's language: `.status.conditions[?(@.type=="Ready")].status`.
+/// A kubectl JSONPath expression: `.status.conditions[?(@.type=="Ready")].status`.
 package struct JSONPath: Hashable, Sendable {
     enum Step: Hashable, Sendable {
         case member(String)
         /// All members of an object, or all elements of a list.
         case all
-        /// The value and whatever in it holds others, at any depth.
+        /// Recursive descent: the value and all objects and lists in it, at any depth.
         case descendants
         case slice(JSONPathSlice)
         /// The elements of a list for which a comparison holds.
         case filter(JSONPath, JSONPathComparison, JSONPath)
-        /// The elements of a list in which a path leads somewhere.
+        /// The elements of a list in which the path exists.
         case existing(JSONPath)
         case union([JSONPath])
-        /// A value that the text itself gives.
+        /// A literal value.
         case literal(JSONValue)
-        /// A word that means nothing here, such as `range`.
+        /// A template keyword, such as `range`, which has no meaning here.
         case word
     }
 
@@ -29,13 +29,13 @@ package struct JSONPath: Hashable, Sendable {
         self.steps = steps
     }
 
-    /// Nil where the text is no path.
+    /// Parses a path; nil if the text is invalid.
     package init?(_ text: String) {
         guard let steps = JSONPathParser.steps(Substring(text)) else { return nil }
         self.steps = steps
     }
 
-    /// The names on the way, where it leads through nothing but members.
+    /// The member names along the path; nil if it has any other kind of step.
     package var names: [String]? {
         let names = self.steps.compactMap { step -> String? in
             guard case .member(let name) = step else { return nil }
@@ -44,7 +44,7 @@ package struct JSONPath: Hashable, Sendable {
         return names.count == self.steps.count ? names : nil
     }
 
-    /// The values that the path leads to; nil where it cannot be followed, as where a list is wanted and none is there.
+    /// Returns the values that the path selects; nil if it cannot be evaluated, as when it indexes a non-list.
     func values(in value: JSONValue) -> [JSONValue]? {
         var values = [value]
         for step in self.steps {
@@ -75,7 +75,7 @@ package struct JSONPath: Hashable, Sendable {
                 return comparison.holds(one[0], other[0])
             }
         case .existing(let path):
-            // Kubectl takes a path that cannot be followed for one that leads somewhere.
+            // kubectl treats a path that cannot be evaluated as one that exists.
             return Self.filter(values) { path.values(in: $0)?.isEmpty != true }
         case .union(let paths):
             var all: [JSONValue] = []

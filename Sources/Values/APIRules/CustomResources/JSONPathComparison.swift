@@ -9,7 +9,7 @@ enum JSONPathComparison: String, Hashable, Sendable {
     case greater = ">"
     case greaterOrEqual = ">="
 
-    /// Nil where the values are not of one kind, or have no order that is asked for.
+    /// Compares two values; nil if their types differ or do not support the operator.
     func holds(_ left: JSONValue, _ right: JSONValue) -> Bool? {
         switch (left, right) {
         case (.string(let left), .string(let right)):

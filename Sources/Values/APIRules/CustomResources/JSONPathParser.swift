@@ -7,7 +7,7 @@ struct JSONPathParser {
     private var rest: Substring
     private var steps: [JSONPath.Step] = []
 
-    /// Nil where the text is no path.
+    /// Parses a path into steps; nil if the text is invalid.
     static func steps(_ text: Substring) -> [JSONPath.Step]? {
         var parser = Self(rest: text)
         while let first = parser.rest.first {
@@ -24,7 +24,7 @@ struct JSONPathParser {
         if self.rest.hasPrefix("[?(") { return self.filter() }
         if self.rest.hasPrefix("..") { return self.descent() }
         switch first {
-        // The value that is looked at; there is no other.
+        // `@` and `$` both mean the current value, so they add no step.
         case " ", "@", "$": self.rest.removeFirst()
         case "[": return self.bracket()
         case "'", "\"": return self.quote(first)
@@ -57,7 +57,7 @@ struct JSONPathParser {
         return taken
     }
 
-    /// A member's name; a backslash takes the next character as it is.
+    /// Parses a member name. A backslash escapes the next character.
     private mutating func member() {
         var name = ""
         var isEscaped = false
@@ -78,7 +78,7 @@ struct JSONPathParser {
         return true
     }
 
-    /// Places of a list, the name of a member, or several of these.
+    /// Parses brackets with a list index or slice, a quoted member name, or a union of these.
     private mutating func bracket() -> Bool {
         guard let end = self.rest.firstIndex(of: "]") else { return false }
         let text = self.rest[..<end].dropFirst()
@@ -121,7 +121,7 @@ struct JSONPathParser {
         return true
     }
 
-    /// The parenthesis that closes the filter that the rest begins with, outside of quotes.
+    /// Returns the index of the unquoted parenthesis that closes the filter at the start of `rest`.
     private func endOfFilter() -> Substring.Index? {
         var quote: Character?
         var isEscaped = false

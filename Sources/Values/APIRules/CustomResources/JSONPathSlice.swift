@@ -9,7 +9,7 @@ struct JSONPathSlice: Hashable, Sendable {
     /// Only the element at the start is wanted.
     private var isSingle: Bool
 
-    /// Nil where the text between the brackets is none.
+    /// Parses the text between the brackets; nil if it is invalid.
     init?(_ text: some StringProtocol) {
         let parts = text.split(separator: ":", omittingEmptySubsequences: false)
         guard parts.count <= 3 else { return nil }
@@ -24,7 +24,7 @@ struct JSONPathSlice: Hashable, Sendable {
         self.step = numbers.count > 2 ? numbers[2] : nil
     }
 
-    /// Nil where one of the values is no list, or the places are not in it.
+    /// Returns the selected elements; nil if a value is not a list or an index is out of range.
     func elements(of lists: [JSONValue]) -> [JSONValue]? {
         var result: [JSONValue] = []
         for list in lists {
@@ -34,7 +34,7 @@ struct JSONPathSlice: Hashable, Sendable {
             var last = self.isSingle ? first &+ 1 : self.end ?? count
             if first < 0 { first += count }
             if last < 0 || (last == 0 && self.isSingle) { last += count }
-            // Where nothing is asked for, kubectl looks at no further list.
+            // After an empty slice, kubectl ignores the remaining lists.
             guard first != last else { return result }
             let step = self.step ?? 1
             guard 0 <= first, first < last, last <= count, step > 0 else { return nil }

@@ -1,9 +1,10 @@
 internal import Documents
 internal import KubernetesAPI
 
-/// The elements of lists that are sets or maps: each may be there once, and each has one that it was before.
+/// Rules for lists of type `set` or `map`: finds duplicate elements, and pairs elements with their previous values.
 enum ListElements {
-    /// The elements as they were before the change, for those that can be told: in lists that are maps, by their keys.
+    /// Returns each element's previous value, if known. Elements can be paired only in lists of type `map`, by their
+    /// keys.
     static func olds(of elements: [JSONValue], from old: JSONValue?, _ schema: StructuralSchema) -> [JSONValue?] {
         guard let old = old?.array, schema.listType == "map" else {
             return Array(repeating: nil, count: elements.count)
@@ -17,7 +18,7 @@ enum ListElements {
         schema.listMapKeys.map { element[$0] ?? schema.items?.properties[$0]?.standard }
     }
 
-    /// The elements that stand in a list twice which may not.
+    /// Returns errors for duplicate elements in lists of type `set` or `map`.
     static func duplicates(_ value: JSONValue, schema: StructuralSchema, at place: SchemaPlace) -> [FieldError] {
         switch value {
         case .null, .bool, .integer, .double, .string: return []

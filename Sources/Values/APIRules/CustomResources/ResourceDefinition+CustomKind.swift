@@ -4,7 +4,7 @@ extension ResourceDefinition {
     /// The CRD's description of its objects; nil for built-in kinds.
     package var custom: CustomKind? { self.customFields?.base as? CustomKind }
 
-    /// The resources that a definition adds: one per served version, none before its names are accepted.
+    /// Returns the resources that a CRD defines: one per served version, and none until the CRD is established.
     package static func custom(_ definition: APIExtensionsV1.CustomResourceDefinition) -> [ResourceDefinition] {
         guard definition.isTrue("Established") else { return [] }
         let schemas = CustomKind.schemas(of: definition)

@@ -3,7 +3,7 @@ internal import Core
 internal import Documents
 internal import KubernetesAPI
 
-/// Holds the values of a custom resource against the rules of their schemas, within what all may cost together.
+/// Evaluates a custom resource's CEL validation rules, within the cost budget for one object.
 struct RuleChecker {
     private(set) var errors: [FieldError] = []
     private var costLeft = CELProgram.objectCostLimit
@@ -52,9 +52,9 @@ struct RuleChecker {
         let current = RuleValues.value(value, schema)
         let before = old.map { RuleValues.value($0, schema) }
         for rule in schema.programs {
-            // What changes a value needs one to compare with.
+            // A transition rule needs an old value to compare with.
             if rule.isTransition, before == nil, !rule.isOldOptional { continue }
-            // A value that fails as it did before is let through: its rule may be newer.
+            // Ratcheting: an unchanged value is accepted, because the rule may be newer than the value.
             if !rule.isTransition, let old, old == value { continue }
             var variables = ["self": current]
             variables["oldSelf"] = rule.isOldOptional ? .optional(before) : before
@@ -115,7 +115,7 @@ extension SchemaRule {
 }
 
 extension RuleChecker {
-    /// The values of custom resources in expressions, by their schemas.
+    /// Converts the values of custom resources to CEL values, according to their schemas.
     private enum RuleValues {
         static func value(_ json: JSONValue, _ schema: StructuralSchema?) -> CELValue {
             switch json {

@@ -16,10 +16,10 @@ struct RuleCosts {
     private let isKnown: Bool
     private var errors: [FieldError] = []
     private var total: UInt64 = 0
-    /// Those of at least a hundredth of the limit, the most expensive first.
+    /// The expressions that cost at least a hundredth of the limit, the most expensive first.
     private var expensive: [(path: FieldPath, cost: UInt64)] = []
 
-    /// - Parameter isKnown: the schema was accepted before, when an estimate may have been another.
+    /// - Parameter isKnown: true if the schema was accepted before, when the estimates may have differed.
     static func errors(_ schema: JSONValue, _ path: FieldPath, isKnown: Bool) -> [FieldError] {
         var costs = Self(isKnown: isKnown)
         costs.walk(schema, path, count: 1, isRoot: true)
@@ -98,7 +98,7 @@ struct RuleCosts {
         if factor > 100 {
             shown = "more than 100x"
         } else {
-            // Close to the limit it would seem not to be exceeded.
+            // Show more digits near the limit, where a rounded factor would suggest that it is not exceeded.
             shown = CELDecimalText.text(factor, factor < 1.5 ? 6 : 1, isScientific: false) + "x"
         }
         return "\(name) exceeds budget by factor of \(shown) \(Self.remedy)"

@@ -34,7 +34,7 @@ enum RuleTypes {
         case .any: return .map(.string, .dyn)
         case nil: break
         }
-        // Of an object that keeps what it does not know, only what is named can be named.
+        // Expressions can access only declared properties, even if the object preserves unknown fields.
         let identity = ObjectIdentifier(schema)
         return .object(
             CELObjectType("object.\(identity.hashValue)") { name in

@@ -5,7 +5,7 @@ internal import Documents
 /// Size bounds of custom resource values, from their schemas; without a declared bound, a value may fill a request
 /// (Kubernetes' `pkg/cel/common/schemas.go`, `pkg/cel/limits.go`).
 struct SchemaBounds {
-    /// Of a request, in bytes.
+    /// The maximum size of a request, in bytes.
     private static let requestMax: UInt64 = 3 << 20
     /// The size of a string's quotes or a list's brackets.
     private static let delimiters: UInt64 = 2
@@ -17,7 +17,7 @@ struct SchemaBounds {
     /// The maximum number of such values in a request.
     var countMax: UInt64 { Self.requestMax / (self.bytesMin + 1) }
 
-    /// Nil where expressions do not see the value.
+    /// Computes the bounds for a schema; nil if the value is not visible to expressions.
     init?(_ schema: StructuralSchema, isResource: Bool = false) {
         let rules = schema.rules
         if schema.isIntOrString {
@@ -35,7 +35,7 @@ struct SchemaBounds {
         case "object":
             if case .schema(let inner) = schema.additional {
                 guard let values = SchemaBounds(inner, isResource: inner.isEmbedded) else { return nil }
-                // Each has a key of two quotation marks at least, a colon and a comma.
+                // Each entry also needs at least a quoted key, a colon and a comma.
                 let most = Self.limit(rules.maxProperties) ?? Self.contentMax / (values.bytesMin + 6)
                 let keys = CELBounds(sizeMax: 0)
                 self.init(CELBounds(sizeMax: most, element: values.bounds, key: keys), bytesMin: 2)
@@ -72,7 +72,7 @@ struct SchemaBounds {
 
     private init(object schema: StructuralSchema, isResource: Bool) {
         var fields: [String: CELBounds] = [:]
-        // Braces, and what must be there: its name in quotation marks, a colon, a comma.
+        // Count the braces and, for each required property, its quoted name, a colon and a comma.
         var bytes: UInt64 = 2
         for (name, property) in schema.properties {
             guard let value = SchemaBounds(property, isResource: property.isEmbedded) else { continue }

@@ -73,7 +73,7 @@ struct SchemaDeclarationRules {
         return children
     }
 
-    /// A default must be what the schema that it is for takes.
+    /// Checks that a default is valid against its own schema and has no unknown fields.
     private mutating func checkDefault(_ schema: JSONValue, _ path: FieldPath) {
         guard let standard = schema["default"] else { return }
         let structural = StructuralSchema(schema)

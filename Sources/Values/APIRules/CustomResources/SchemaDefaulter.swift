@@ -1,6 +1,6 @@
 internal import Documents
 
-/// Fills in what an object leaves out, as its schema says.
+/// Applies the defaults of a schema to a custom resource.
 struct SchemaDefaulter {
     /// The bytes of JSON that defaults may still add. A default is repeated for each element of a list, and may hold
     /// lists itself. An object that reaches this limit is far too large to be stored, and is refused for that reason.
@@ -45,7 +45,7 @@ struct SchemaDefaulter {
         isNamed: Bool = true
     ) {
         if Self.isMissing(object[name], schema), isNamed || object[name] != nil {
-            // A null that may not be one means the same as nothing.
+            // A null in a field that is not nullable counts as an absent value.
             object[name] = self.standard(of: schema)
         }
         guard var member = object[name] else { return }

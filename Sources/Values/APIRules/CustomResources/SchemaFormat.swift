@@ -1,6 +1,6 @@
 internal import Core
 
-/// The formats of texts that schemas may name. Others say nothing.
+/// The string formats that schemas may specify. Unknown formats are ignored.
 enum SchemaFormat {
     private static let checks: [String: @Sendable (String) -> Bool] = [
         "ipv4": { IPAddress(keepingMapped: $0)?.isIPv4 == true },
@@ -30,7 +30,7 @@ enum SchemaFormat {
         Self.checks[Self.normalized(format)]?(text) ?? true
     }
 
-    /// `date-time` and `datetime` are one.
+    /// Removes hyphens from a format's name, so that `date-time` and `datetime` are the same.
     private static func normalized(_ format: String) -> String { format.replacing("-", with: "") }
 
     private static func isMAC(_ text: String) -> Bool {

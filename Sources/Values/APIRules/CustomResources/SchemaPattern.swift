@@ -9,7 +9,7 @@ struct SchemaPattern: Sendable {
         self.expression = expression
     }
 
-    /// A text that takes too long to match does not.
+    /// Returns true if the text matches; false if it does not or if matching exceeds the step limit.
     func matches(_ value: String) -> Bool { self.expression.isFound(in: value) ?? false }
 
     /// The syntax error in a regular expression; nil if it is valid.

@@ -1,9 +1,9 @@
 internal import KubernetesAPI
 
-/// The place of a value in a custom resource: as the error names it, and as the message does.
+/// The location of a value in a custom resource, both as an error's field path and as the name in its message.
 struct SchemaPlace {
     let path: FieldPath
-    /// Empty: the object itself.
+    /// The name in messages; empty for the object itself.
     let name: String
 
     init() {
@@ -23,7 +23,7 @@ struct SchemaPlace {
     /// An entry of a map, as expressions' errors name it.
     func key(_ key: String) -> SchemaPlace { SchemaPlace("\(self.name)[\(key)]") }
 
-    /// A field beneath, by a path that begins with a dot or a bracket.
+    /// Returns the path of a nested field, given a relative path that begins with a dot or a bracket.
     func appending(_ path: String) -> FieldPath {
         FieldPath(self.name.isEmpty ? String(path.drop { $0 == "." }) : self.name + path)
     }

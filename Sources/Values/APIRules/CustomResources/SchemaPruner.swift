@@ -1,10 +1,10 @@
 internal import Documents
 
-/// Takes out of an object what its schema does not know, and notes what that was.
+/// Removes the fields that an object's schema does not declare, and records their paths.
 struct SchemaPruner {
     private static let typeMembers: TextSet = ["apiVersion", "kind", "metadata"]
 
-    /// The paths of what was taken out: `spec.items[0].color`.
+    /// The paths of the pruned fields: `spec.items[0].color`.
     private(set) var unknownFields: [String] = []
 
     /// Prunes a whole object, whose `apiVersion`, `kind` and `metadata` stay.
@@ -18,7 +18,7 @@ struct SchemaPruner {
         self.prune(&value, schema: schema, at: "", isResource: false)
     }
 
-    /// - Parameter isKept: the value is an element of a list that keeps what it does not know.
+    /// - Parameter isKept: true if the value is an element of a list that preserves unknown fields.
     private mutating func prune(
         _ value: inout JSONValue,
         schema: StructuralSchema?,
@@ -30,7 +30,7 @@ struct SchemaPruner {
         switch value {
         case .null, .bool, .integer, .double, .string: return
         case .array(var elements):
-            // Nothing is known of the elements of a list that is kept as it is.
+            // A list that preserves unknown fields and has no item schema is left unchanged.
             if isKept, schema?.items == nil { return }
             value = .null
             for index in elements.indices {

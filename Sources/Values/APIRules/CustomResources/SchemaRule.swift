@@ -2,7 +2,7 @@ internal import CEL
 internal import Documents
 internal import KubernetesAPI
 
-/// A rule of a schema: an expression that must hold of the value.
+/// A CEL validation rule of a schema: an expression that must be true for the value.
 struct SchemaRule: Sendable {
     /// The value's schema as expressions see it.
     struct Scope {
@@ -13,15 +13,15 @@ struct SchemaRule: Sendable {
     let text: String
     let message: String
     let reason: FieldError.Code
-    /// The field that the error names, beneath the value.
+    /// The path of the field that errors refer to, relative to the value.
     let fieldPath: String
-    /// The rule also looks at the value before the change; without one it is not looked at unless it says otherwise.
+    /// True for a transition rule, which uses `oldSelf`. Without an old value it is skipped, unless `isOldOptional`.
     let isTransition: Bool
     let isOldOptional: Bool
     let program: CELProgram
     let messageProgram: CELProgram?
 
-    /// Nil where the rule cannot be used: what is wrong with it, its definition was told.
+    /// Compiles a rule; nil if it is invalid, which the validation of the CRD reports.
     init?(_ json: JSONValue, _ scope: Scope) {
         guard let text = json["rule"]?.string, let program = try? Self.compile(text, json: json, scope: scope) else {
             return nil

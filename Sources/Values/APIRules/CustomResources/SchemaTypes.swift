@@ -2,11 +2,11 @@ internal import Documents
 
 /// The types of JSON values, by the names that schemas use.
 enum SchemaTypes {
-    /// A value that is not of the type its schema wants.
+    /// A mismatch between a value's type and the type that its schema requires.
     struct Fault {
         var found: String
         var wanted: String
-        /// The value as the message ends with it.
+        /// The value as it is shown at the end of the message.
         var shown: String
     }
 

@@ -1,10 +1,10 @@
 internal import Documents
 internal import KubernetesAPI
 
-/// Says what is wrong with a value of a custom resource by its schema, in the words of Kubernetes' validator.
+/// Validates a custom resource's values against its schema, in the wording of Kubernetes' validator.
 ///
-/// Where an object is changed, what did not change is not looked at: a schema that became stricter does not stand in
-/// the way of writes that have nothing to do with it.
+/// On update, unchanged values are not validated (ratcheting), so that a stricter schema does not block unrelated
+/// writes.
 struct SchemaValidator {
     /// More faults than this are not collected.
     static let errorsMax = 200
@@ -155,7 +155,7 @@ struct SchemaValidator {
         }
     }
 
-    /// Adds the errors of the alternative that says most about the value; of the first among equals.
+    /// Adds the errors of the alternative that applied the most schemas to the value; the first one wins a tie.
     private mutating func addNearest(of failures: [Self]) {
         guard let nearest = failures.max(by: { $0.matches < $1.matches }) else { return }
         self.errors += nearest.errors

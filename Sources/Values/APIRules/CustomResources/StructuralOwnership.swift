@@ -11,7 +11,7 @@ package struct StructuralOwnership: OwnershipSchema {
         /// A value with a built-in message schema: the metadata.
         case declared(MessageOwnership)
         case text
-        /// Nothing is known of it.
+        /// A value without a schema.
         case free
     }
 
@@ -112,7 +112,7 @@ package struct StructuralOwnership: OwnershipSchema {
 
 extension FieldComparison {
     /// Compares two states of an object of any kind.
-    /// - Parameter custom: what the definition of a custom resource says; nil of built-in kinds.
+    /// - Parameter custom: the CRD version of a custom resource; nil for built-in kinds.
     package init(from old: Message, to new: Message, custom: CustomKind?) {
         guard let custom else {
             self.init(from: MessageTree(old), to: MessageTree(new))

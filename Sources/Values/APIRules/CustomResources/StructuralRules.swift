@@ -190,7 +190,7 @@ extension JSONValue {
     /// A flag of a schema.
     func flag(_ name: String) -> Bool { self[name]?.bool ?? false }
 
-    /// Means the same as nothing.
+    /// True if the value is equivalent to an absent keyword: null, false, or an empty string or list.
     fileprivate var isUnsaid: Bool {
         switch self {
         case .null, .bool(false), .string(""): true

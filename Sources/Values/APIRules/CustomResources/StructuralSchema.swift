@@ -1,31 +1,31 @@
 package import Documents
 
-/// The schema of one value of a custom resource, in the form that every such schema has: what can be told of a value
-/// without looking at others is said once, where the value stands.
+/// The structural schema of one value of a custom resource: the value's type and structure are declared once, at its
+/// own position in the schema.
 ///
-/// Built once from a definition and shared by all requests.
+/// It is built once from a CRD and shared by all requests.
 package final class StructuralSchema: Sendable {
     /// A schema's `additionalProperties`.
     package enum Additional: Sendable {
-        /// Anything.
+        /// Any value is allowed.
         case any
         case schema(StructuralSchema)
     }
 
     /// `object`, `array`, `string`, `integer`, `number`, `boolean`; empty where the schema does not say.
     package let type: String
-    /// The members of an object that are named.
+    /// The schemas of an object's declared properties.
     package let properties: TextMap<StructuralSchema>
     /// The `additionalProperties`; nil if none are allowed.
     package let additional: Additional?
-    /// The elements of an array.
+    /// The schema of an array's elements.
     package let items: StructuralSchema?
     package let isNullable: Bool
-    /// Members that are not named are kept.
+    /// True if undeclared members are kept (`x-kubernetes-preserve-unknown-fields`).
     package let keepsUnknown: Bool
-    /// The value is an object with `apiVersion`, `kind` and `metadata` of its own.
+    /// True if the value is an embedded resource, with its own `apiVersion`, `kind` and `metadata`.
     package let isEmbedded: Bool
-    /// The value is such an object, or has one inside.
+    /// True if the value is or contains an embedded resource.
     let hasEmbedded: Bool
     package let isIntOrString: Bool
     /// The `default` for an omitted value.
@@ -37,11 +37,11 @@ package final class StructuralSchema: Sendable {
     package let mapType: String?
     /// The value validations.
     package let rules: SchemaRuleSet
-    /// Expressions that must hold of the value.
+    /// The CEL validation rules of the value.
     let programs: [SchemaRule]
-    /// The value, or one inside of it, has such expressions.
+    /// True if the value, or one inside it, has CEL validation rules.
     let hasRules: Bool
-    /// The schema as its definition writes it.
+    /// The schema as it is written in the CRD.
     package let json: JSONValue
 
     /// - Parameters:
@@ -70,7 +70,7 @@ package final class StructuralSchema: Sendable {
         if rules.isEmpty {
             self.programs = []
         } else {
-            // Expressions see the value by its schema, which therefore is made once more, without them.
+            // Compiling the rules needs the value's schema, so it is built a second time without them.
             let bare = StructuralSchema(json.withoutRules)
             let scope = SchemaRule.Scope(schema: bare, isResource: isRoot || bare.isEmbedded)
             self.programs = rules.compactMap { SchemaRule($0, scope) }
@@ -81,7 +81,7 @@ package final class StructuralSchema: Sendable {
         self.hasEmbedded = self.isEmbedded || inner.contains(where: \.hasEmbedded)
     }
 
-    /// A schema that says nothing and keeps everything: of versions that have none.
+    /// The schema for versions that have none: it allows and keeps every field.
     package static let open = StructuralSchema(["type": "object", "x-kubernetes-preserve-unknown-fields": true])
 
     private static func schemas(_ json: JSONValue?) -> TextMap<StructuralSchema> {

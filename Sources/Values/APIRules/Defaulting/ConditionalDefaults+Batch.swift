@@ -3,7 +3,7 @@ internal import Wire
 
 extension ConditionalDefaults {
     static func addBatch(_ table: inout RuleTable) {
-        // Not on the spec: the job template of a CronJob is defaulted when its jobs are made.
+        // These defaults are on the Job, not its spec: a CronJob's job template is defaulted when Jobs are created.
         table.add(BatchV1.Job.self) { job in
             if job.metadata.labels.isEmpty { job.metadata.labels = job.spec.template.metadata.labels }
             Self.jobSpec(&job.spec)

@@ -8,7 +8,7 @@ extension ConditionalDefaults {
             namespace.metadata.labels["kubernetes.io/metadata.name"] = namespace.metadata.name
         }
         table.add(CoreV1.Secret.self) { secret in
-            // `stringData` is for writing only: it becomes data, over what is there.
+            // `stringData` is write-only: it is merged into `data`, replacing existing keys.
             for (key, text) in secret.stringData { secret.data[key] = Array(text.utf8) }
             if !secret.stringData.isEmpty { secret.stringData = [:] }
         }
@@ -18,7 +18,7 @@ extension ConditionalDefaults {
             Self.round(&status.allocatable)
         }
         table.add(CoreV1.NodeSpec.self) { spec in
-            // `podCIDR` is the first of `podCIDRs`, and decides where they differ: older clients know only that.
+            // `podCIDR` is the first of `podCIDRs`. It wins if they differ, because older clients set only that field.
             spec.podCIDR = spec.podCIDR.orDefault(spec.podCIDRs.first ?? "")
             if !spec.podCIDR.isEmpty, spec.podCIDRs.first != spec.podCIDR { spec.podCIDRs = [spec.podCIDR] }
         }

@@ -10,7 +10,7 @@ extension ConditionalDefaults {
             if pod.spec.terminationGracePeriodSeconds ?? 0 < 0 { pod.spec.terminationGracePeriodSeconds = 1 }
         }
         table.add(CoreV1.PodStatus.self) { status in
-            // `podIP` is the first of `podIPs`, and decides where they differ: older clients know only that.
+            // `podIP` is the first of `podIPs`. It wins if they differ, because older clients set only that field.
             let address = status.podIP.orDefault(status.podIPs.first?.ip ?? "")
             guard !address.isEmpty else { return }
             status.podIP = address
@@ -36,8 +36,8 @@ extension ConditionalDefaults {
             image.pullPolicy = image.pullPolicy.orDefault(Self.pullPolicy(of: image.reference))
         }
         table.add(CoreV1.ResourceFieldSelector.self) { selector in
-            // JSON always has the unit. Were it not kept at once, the next write would change a template, and with it
-            // every pod.
+            // JSON always includes `divisor`. Unless it is stored now, the next write would change a template, and with
+            // it every pod.
             if selector.divisor.string.isEmpty { selector.divisor = Resource.Quantity(.zero) }
         }
         table.add(CoreV1.ResourceRequirements.self) { resources in
@@ -46,12 +46,12 @@ extension ConditionalDefaults {
         }
     }
 
-    /// `latest`, said or meant, may change under its name, so it is always pulled.
+    /// Returns the default pull policy. The tag `latest`, explicit or implied, can move, so it is always pulled.
     static func pullPolicy(of image: String) -> String {
         ImageName.tag(of: image) == "latest" ? "Always" : "IfNotPresent"
     }
 
-    /// A container that only says what it may use at most asks for just that.
+    /// Defaults each container's missing requests to its limits.
     private static func requestsFromLimits(_ spec: inout CoreV1.PodSpec) {
         func fill(_ containers: inout [CoreV1.Container]) {
             for index in containers.indices where !containers[index].resources.limits.isEmpty {

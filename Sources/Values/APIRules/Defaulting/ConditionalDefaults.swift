@@ -2,7 +2,7 @@ internal import Wire
 
 /// The defaults that depend on more than the field itself.
 enum ConditionalDefaults {
-    /// By the message type that each works on.
+    /// The defaulting functions, by message type.
     static let functions: [MessageSchema: @Sendable (inout Message) -> Void] = {
         var table = RuleTable()
         Self.addPods(&table)

@@ -6,7 +6,7 @@ struct DefaultPlan: Sendable {
     struct Child: Sendable {
         var number: Int
         var schema: MessageSchema
-        /// An absent message means an empty one, which has defaults too.
+        /// True if an absent message counts as an empty one, which gets defaults too.
         var isMadeWhenAbsent: Bool
     }
 
@@ -17,7 +17,7 @@ struct DefaultPlan: Sendable {
     /// The plans of the message types that have rules, or hold messages that do.
     static let all: [MessageSchema: DefaultPlan] = {
         var plans = Self.ownRules()
-        // A type that holds one with rules has work too; repeat until none is added.
+        // A type that contains one with rules needs a plan too. Repeat until no type is added.
         var isChanged = true
         while isChanged {
             isChanged = false

@@ -1,18 +1,18 @@
 internal import Documents
 package import KubernetesAPI
 
-/// Server-side apply: merges the configuration that a manager wants into an object, removes what the manager wanted
-/// before and nobody wants now, and keeps account of who owns what (KEP-555, structured-merge-diff v4).
+/// Server-side apply: merges a manager's configuration into an object, removes the fields that the manager applied
+/// before and that nobody owns now, and tracks field ownership (KEP-555, structured-merge-diff v4).
 package struct FieldApplication<Schema: OwnershipSchema> {
     package typealias Tree = JSONTree<Schema>
     /// The object in another version; nil where that is not served.
     package typealias Conversion = (_ object: Tree, _ apiVersion: String) throws -> Tree?
 
-    /// As whom the fields are noted.
+    /// The manager that will own the applied fields.
     package let key: FieldManagerKey
     /// The version of the configuration, and of the object.
     package let apiVersion: String
-    /// Takes fields from others that have them otherwise.
+    /// True to take ownership of conflicting fields from other managers.
     package let isForced: Bool
     /// The reset fields, which this endpoint does not write.
     package let ignored: FieldSet
@@ -32,7 +32,7 @@ package struct FieldApplication<Schema: OwnershipSchema> {
         self.convert = { $0.value["apiVersion"]?.string == $1 ? $0 : try convert($0, $1) }
     }
 
-    /// The same, with force.
+    /// This application with `isForced` set.
     var forced: FieldApplication {
         FieldApplication(
             key: self.key,
@@ -43,10 +43,11 @@ package struct FieldApplication<Schema: OwnershipSchema> {
         )
     }
 
+    /// Applies a configuration to an object and updates `managers`.
     /// - Parameters:
-    ///   - config: valid by its schema.
-    ///   - live: the object as it is, without its managed fields.
-    /// - Returns: the object as it shall be, in the configuration's version; equal to `live` where nothing changes.
+    ///   - config: a configuration that is valid by its schema.
+    ///   - live: the current object, without its managed fields.
+    /// - Returns: the resulting object, in the configuration's version; equal to `live` if nothing changes.
     /// - Throws: `FieldConflicts`; whatever the conversion throws.
     package func apply(_ config: Tree, to live: Tree, _ managers: inout FieldManagers, now: MetaV1.Time) throws -> Tree
     {
@@ -69,7 +70,7 @@ package struct FieldApplication<Schema: OwnershipSchema> {
         return applied
     }
 
-    /// Removes what the manager applied before, unless it does again or somebody else owns it.
+    /// Removes the fields that the manager applied before, unless it applies them again or another manager owns them.
     private func prune(_ merged: Tree, managers: FieldManagers, last: FieldManagers.Owned?) throws -> Tree {
         guard let last, !last.fields.isEmpty, let merged = try self.convert(merged, last.apiVersion) else {
             return merged
@@ -82,7 +83,7 @@ package struct FieldApplication<Schema: OwnershipSchema> {
             managers: managers
         )
         guard let pruned = try self.convert(pruned, last.apiVersion) else { return merged }
-        // What nobody owned may be inside of what was removed: it stays.
+        // Unowned fields may be nested in what was removed. They must stay.
         let gone = FieldSet(of: merged).withStructs(merged.schema)
             .subtracting(FieldSet(of: pruned).withStructs(merged.schema))
             .intersection(before)

@@ -7,10 +7,10 @@ struct FieldChanges {
         static let removed = Kinds(rawValue: 4)
     }
 
-    /// The changes to the value itself; empty if only its children changed. More than one if an element became several
-    /// with the same keys, or one of several.
+    /// The changes to the value itself; empty if only its children changed. It has more than one kind if a list element
+    /// turned into several with the same keys, or the reverse.
     var kinds: Kinds = []
-    /// Steps to what changed inside, sorted.
+    /// The changes inside the value, sorted by path element.
     var inside: [(element: FieldPathElement, changes: FieldChanges)] = []
 
     private var isEmpty: Bool { self.kinds.isEmpty && self.inside.isEmpty }
@@ -99,8 +99,8 @@ struct FieldChanges {
         return found
     }
 
-    /// Compares the elements that have the same keys before and after. Several are compared as one, without a look
-    /// inside.
+    /// Compares the old and new list elements that share the same keys. Duplicates are compared as a whole, not field
+    /// by field.
     private static func between<Tree: OwnershipTree>(_ before: [Tree], _ after: [Tree]) -> FieldChanges {
         var changes = FieldChanges()
         switch (before.count, after.count) {

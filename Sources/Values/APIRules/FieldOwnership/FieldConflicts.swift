@@ -1,7 +1,7 @@
 package import KubernetesAPI
 internal import Wire
 
-/// The fields that an applied configuration has otherwise than those who own them.
+/// The conflicts of a server-side apply: fields that it would change but that other managers own.
 package struct FieldConflicts: Error, Hashable, Sendable {
     package struct Conflict: Hashable, Sendable {
         package var manager: FieldManagerKey
@@ -11,10 +11,10 @@ package struct FieldConflicts: Error, Hashable, Sendable {
         var field: String { self.path.map(\.description).joined() }
     }
 
-    /// By manager, then by path.
+    /// The conflicts, sorted by manager and then by path.
     package private(set) var list: [Conflict]
 
-    /// - Parameter fields: what each manager loses; at least one path.
+    /// - Parameter fields: the conflicting fields of each manager; at least one path.
     init(_ fields: [FieldManagerKey: FieldSet]) {
         self.list = fields.sorted { $0.key.text < $1.key.text }.flatMap { manager, fields in
             fields.paths.map { Conflict(manager: manager, path: $0) }
@@ -24,7 +24,7 @@ package struct FieldConflicts: Error, Hashable, Sendable {
     /// All conflicting fields, whoever owns them.
     var fields: FieldSet { FieldSet(paths: self.list.map(\.path)) }
 
-    /// The conflicts about other fields than some.
+    /// Returns the conflicts, except for those on `fields`.
     func subtracting(_ fields: FieldSet) -> FieldConflicts {
         var rest = self
         rest.list.removeAll { fields.contains($0.path) }
@@ -45,7 +45,7 @@ package struct FieldConflicts: Error, Hashable, Sendable {
         return "Apply failed with \(self.list.count) conflicts: " + lines.joined(separator: "\n")
     }
 
-    /// The refusal in Kubernetes' words, each conflict a cause.
+    /// The conflict error in Kubernetes' wording, with one cause per conflict.
     package var statusError: StatusError {
         StatusError(
             .conflict,

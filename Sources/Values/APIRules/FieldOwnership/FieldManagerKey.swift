@@ -21,7 +21,7 @@ package struct FieldManagerKey: Hashable, Sendable {
         self.subresource = subresource
     }
 
-    /// The name of a manager that gave none: its user agent up to the first slash, without what cannot be printed.
+    /// Returns the default manager name: the user agent up to the first slash, without unprintable characters.
     package static func name(userAgent: String) -> String {
         var name = ""
         for scalar in userAgent.prefix(while: { $0 != "/" }).unicodeScalars where Self.isPrintable(scalar) {

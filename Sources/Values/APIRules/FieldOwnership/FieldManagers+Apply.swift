@@ -2,16 +2,16 @@ package import Documents
 package import KubernetesAPI
 
 extension FieldManagers {
-    /// As whom the fields are noted that an object had before anything was applied to it.
+    /// The manager that gets the fields which an object had before its first apply.
     private static let beforeFirstApply = "before-first-apply"
 
-    /// Applies a configuration as `FieldApplication` does, after the checks and with the precautions that Kubernetes'
-    /// API server puts around that.
+    /// Applies a configuration as `FieldApplication` does, with the additional checks and safeguards of Kubernetes' API
+    /// server.
     /// - Parameters:
-    ///   - config: as a client sent it.
-    ///   - live: the object as it is, without its managed fields; `empty` where there is none.
-    ///   - empty: an object of the kind about which nothing was said.
-    /// - Returns: the object as it shall be, without defaults.
+    ///   - config: the configuration as the client sent it.
+    ///   - live: the current object, without its managed fields; `empty` if there is none.
+    ///   - empty: an object of the kind with no fields set.
+    /// - Returns: the resulting object, without defaults.
     /// - Throws: `StatusError`; whatever the conversion throws.
     package mutating func apply<Schema: OwnershipSchema>(
         _ config: JSONTree<Schema>,
@@ -43,7 +43,7 @@ extension FieldManagers {
         }
     }
 
-    /// Conflicts about what the manager itself set when it applied on the client's side are none.
+    /// Applies a configuration, ignoring conflicts on the fields that `kubectl` itself set by client-side apply.
     private mutating func applyTakingOver<Schema: OwnershipSchema>(
         _ config: JSONTree<Schema>,
         to live: JSONTree<Schema>,
@@ -79,7 +79,7 @@ extension FieldManagers {
 }
 
 extension StatusError {
-    /// A configuration that is not of its kind's form, in Kubernetes' words.
+    /// Returns the error for a configuration that does not match its kind's schema, in Kubernetes' wording.
     package static func untyped(_ failure: String, _ config: JSONValue, _ cause: String) -> StatusError {
         let meta = config["metadata"]
         let kind = GroupVersionKind(apiVersion: config["apiVersion"]?.string ?? "", kind: config["kind"]?.string ?? "")

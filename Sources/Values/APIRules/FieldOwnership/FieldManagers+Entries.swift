@@ -51,7 +51,7 @@ extension FieldManagers {
 }
 
 extension FieldManagerKey {
-    /// The identity as JSON, by which managers of one age are ordered.
+    /// The key as JSON, which is used to sort managers that have the same time.
     var text: String {
         var object: JSONObject = ["manager": .string(self.manager), "operation": .string(self.operation.rawValue)]
         if !self.apiVersion.isEmpty { object["apiVersion"] = .string(self.apiVersion) }

@@ -2,10 +2,10 @@ extension FieldManagers {
     /// Diffs an object's old and new state in an API version; nil if that version is no longer served.
     package typealias ComparisonInVersion = (_ apiVersion: String) throws -> FieldComparison?
 
-    /// Takes what a write changed and removed from all who own it.
+    /// Removes the fields that a write changed or deleted from the managers that own them.
     /// - Parameters:
-    ///   - writer: whose fields stay as they are; nil for nobody's.
-    ///   - isForced: also takes changed fields, which are conflicts otherwise.
+    ///   - writer: the manager that keeps its fields; nil for none.
+    ///   - isForced: true to also take changed fields, which are conflicts otherwise.
     /// - Throws: `FieldConflicts`; whatever the comparison throws.
     mutating func settle(
         except writer: FieldManagerKey?,

@@ -1,6 +1,6 @@
 package import KubernetesAPI
 
-/// The owners of an object's fields (`metadata.managedFields`), by who they are.
+/// The owners of an object's fields (`metadata.managedFields`), by manager.
 package struct FieldManagers: Hashable, Sendable {
     /// The fields owned by one manager.
     package struct Owned: Hashable, Sendable {
@@ -17,7 +17,7 @@ package struct FieldManagers: Hashable, Sendable {
         }
     }
 
-    /// More entries of updates than this are joined, the oldest first.
+    /// The maximum number of `Update` entries. Beyond it, the oldest are merged.
     package static let updatersMax = 10
     private static let oldUpdaters = "ancient-changes"
 
@@ -28,10 +28,10 @@ package struct FieldManagers: Hashable, Sendable {
 
     package var isEmpty: Bool { self.owned.isEmpty }
 
-    /// Takes changed and removed fields from all others, and gives the changed ones to a manager.
+    /// Records an update: removes changed and deleted fields from their owners, and gives the changed ones to `key`.
     /// - Parameters:
-    ///   - apiVersion: the version that was written in.
-    ///   - comparison: without what the endpoint does not write: nobody comes to own that.
+    ///   - apiVersion: the API version of the write.
+    ///   - comparison: the diff, without the fields that the endpoint does not write, which get no owner.
     /// - Throws: whatever the comparison throws.
     package mutating func update(
         _ key: FieldManagerKey,
@@ -58,7 +58,7 @@ package struct FieldManagers: Hashable, Sendable {
             ].map { [.member("metadata"), .member($0)] }
     )
 
-    /// Joins the oldest updaters of each version into one entry, until there are no more than are kept.
+    /// Merges the oldest `Update` entries of each version into one, until at most `updatersMax` remain.
     private mutating func joinOldUpdaters() {
         let updaters = self.owned.keys.filter { $0.operation == .update }
         var count = updaters.count

@@ -55,7 +55,7 @@ extension FieldPathElement: Comparable {
 }
 
 extension FieldPathElement: CustomStringConvertible {
-    /// As conflicts name it: `.spec`, `[name="web"]`, `[="x"]`, `[0]`.
+    /// The element as conflict messages show it: `.spec`, `[name="web"]`, `[="x"]`, `[0]`.
     package var description: String {
         switch self {
         case .member(let name): "." + name

@@ -35,7 +35,7 @@ extension FieldSet {
         }
     }
 
-    /// The paths that neither are in the other set nor go through one that is.
+    /// Returns the paths that are neither in the other set nor below one of its paths.
     package func subtractingTrees(_ other: FieldSet) -> FieldSet {
         if other.isEmpty { return self }
         return Self.combine(self, other, keepsLeft: true, keepsRight: false) { left, right in
@@ -48,7 +48,7 @@ extension FieldSet {
         }
     }
 
-    /// The paths that no other path of the set goes on from.
+    /// The paths that are not a prefix of another path in the set.
     package var leaves: FieldSet {
         FieldSet(
             sorted: self.nodes.map { node in
@@ -61,7 +61,7 @@ extension FieldSet {
         )
     }
 
-    /// Walks both sorted lists at once. Nodes that `both` leaves without content go.
+    /// Walks both sorted lists at once. Nodes for which `both` returns an empty node are dropped.
     private static func combine(
         _ left: FieldSet,
         _ right: FieldSet,

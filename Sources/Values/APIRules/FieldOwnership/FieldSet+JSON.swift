@@ -25,8 +25,8 @@ extension FieldSet {
         writer.raw("}" as StaticString)
     }
 
-    /// Reads what `json()` writes; members in any order.
-    /// - Throws: `JSONError` where the text is no JSON or has a name that is no path element.
+    /// Decodes what `json()` writes, with members in any order.
+    /// - Throws: `JSONError` if the text is not JSON or has a name that is not a path element.
     package init(json bytes: [UInt8]) throws(JSONError) {
         try self.init(JSONParser.parse(bytes))
     }
@@ -40,7 +40,7 @@ extension FieldSet {
         for member in object where member.key != "." {
             let element = try FieldPathElement(key: member.key)
             let children = try FieldSet(member.value)
-            // A node without others below is in the set: there is nothing else that it could mean.
+            // A node without children can only mean that its path is in the set.
             let isMember = children.isEmpty || member.value["."] != nil
             nodes.append(Node(element, isMember: isMember, children: children))
         }

@@ -1,8 +1,8 @@
 internal import Documents
 
 extension FieldSet {
-    /// The fields that a value says something of: its scalars, what is owned as a whole, the elements of lists, and
-    /// the keys of maps. A struct is not among them, only what is inside; an empty one is: there is no more to own.
+    /// Creates the set of fields that a value specifies: scalars, atomic values, list elements and map keys. A struct
+    /// is represented only by its fields, unless it is empty and has nothing else to own.
     package init<Schema: OwnershipSchema>(of tree: JSONTree<Schema>) {
         self = Self.fields(of: tree.value, tree.schema).inside
     }
@@ -28,7 +28,7 @@ extension FieldSet {
             guard let steps = JSONTree(value, schema).steps(to: elements) else { return (false, FieldSet()) }
             var nodes: [FieldPathElement: Node] = [:]
             for (step, element) in zip(steps, elements) {
-                // Of elements with the same keys only that there are such: what is inside would be of none of them.
+                // Elements with duplicate keys are recorded without their fields, which belong to no single one.
                 let isFirst = nodes[step] == nil
                 let inside = isFirst ? Self.fields(of: element.value, element.schema).inside : FieldSet()
                 nodes[step] = Node(step, isMember: true, children: inside)
@@ -37,7 +37,7 @@ extension FieldSet {
         }
     }
 
-    /// The set with all structs on the way to its fields.
+    /// Returns the set with all structs added that enclose its fields.
     func withStructs<Schema: OwnershipSchema>(_ schema: Schema?) -> FieldSet {
         FieldSet(
             sorted: self.nodes.map { node in

@@ -6,9 +6,9 @@ package enum FieldStructure: Hashable, Sendable {
     case members
     /// A list of scalars without order: each is owned.
     case set
-    /// A list of objects that these members tell apart: each is owned, and its members.
+    /// A list of objects that are identified by these key members. Each element and its members are owned separately.
     case keyed([String])
-    /// Not described: each member of an object is owned, all else as a whole.
+    /// A value without a schema. The members of an object are owned separately; anything else is owned as a whole.
     case free
 }
 

@@ -1,6 +1,6 @@
 internal import Documents
 
-/// Holds a configuration against its schema: what does not fit can be neither merged nor owned.
+/// Validates a configuration against its schema, because fields that do not match can be neither merged nor owned.
 struct FieldValidation {
     /// The errors, each with its path: `.spec.replicas: expected numeric (int or float), got string`.
     private(set) var errors: [String] = []
@@ -46,7 +46,7 @@ struct FieldValidation {
         }
         for member in object.members.sorted(by: { $0.key < $1.key }) {
             guard let rules = schema.member(member.key) else {
-                // What follows is not looked at, as in Kubernetes.
+                // As in Kubernetes, the remaining members are not checked.
                 return self.fail("\(path).\(member.key)", "field not declared in schema")
             }
             self.check(member.value, schema: rules, at: "\(path).\(member.key)")

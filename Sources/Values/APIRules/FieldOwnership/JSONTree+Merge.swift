@@ -1,8 +1,7 @@
 internal import Documents
 
 extension JSONTree {
-    /// The object with what a configuration says of it: nothing is removed, and where both have a value, the
-    /// configuration's stays.
+    /// Returns the object with a configuration merged in. Nothing is removed, and the configuration's values win.
     package func merging(_ config: JSONTree) -> JSONTree {
         JSONTree(Self.merge(live: self.value, config: config.value, schema: self.schema) ?? .null, self.schema)
     }
@@ -13,7 +12,7 @@ extension JSONTree {
         case .whole: return config
         case .members, .free:
             let (lives, configs) = (live.object ?? JSONObject(), config.object ?? JSONObject())
-            // Whether something is empty or null is told apart: that is a value like any other.
+            // Empty and null are distinct values here, so the configuration's is used as it is.
             if lives.isEmpty, configs.isEmpty { return config }
             var merged = lives
             for member in configs {
@@ -34,8 +33,8 @@ extension JSONTree {
         }
     }
 
-    /// Elements that only the live list has keep their places between those that both have; those that the
-    /// configuration has stand in its order.
+    /// Merges two lists. Elements of the configuration appear in its order; those only in the live list keep their
+    /// positions between the shared ones.
     private static func merge(lives: [JSONValue], configs: [JSONValue], list: JSONTree) -> [JSONValue] {
         guard let rules = list.schema.element,
             let liveSteps = list.steps(to: lives.map { JSONTree($0, rules) }),
@@ -52,13 +51,13 @@ extension JSONTree {
                 l += 1
                 continue
             }
-            // A live element that both have waits for its turn in the configuration, or has had it.
+            // Skip a shared live element: it is merged when the configuration reaches it.
             if l < lives.count, c == configs.count || shared.first != liveSteps[l] {
                 l += 1
                 continue
             }
             let step = configSteps[c]
-            // Of several with the same keys none is the one to be merged with: the configuration's replaces them.
+            // If several live elements have the same keys, the configuration's element replaces them without a merge.
             if let places = livePlaces[step], places.count == 1, let place = places.first {
                 if let both = Self.merge(live: lives[place], config: configs[c], schema: rules) { merged.append(both) }
             } else {

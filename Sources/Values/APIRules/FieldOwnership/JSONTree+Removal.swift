@@ -1,7 +1,7 @@
 internal import Documents
 
 extension JSONTree {
-    /// The object without some fields. What is empty then is null.
+    /// Returns the object without `fields`. A value that becomes empty is replaced by null.
     func removing(_ fields: FieldSet) -> JSONTree {
         JSONTree(Self.remove(fields, from: self.value, self.schema), self.schema)
     }
@@ -21,12 +21,12 @@ extension JSONTree {
             else { return value }
             let kept = zip(steps, elements).compactMap { step, element -> JSONValue? in
                 guard let node = fields.node(step) else { return element }
-                // Not as one expression: nil would be JSON's null.
+                // A conditional expression would turn this nil into JSON's null.
                 if node.isMember { return nil }
                 return Self.remove(node.children, from: element, rules)
             }
             return kept.isEmpty ? .null : .array(kept)
-        // Fields inside of what is owned as a whole are left over from another schema.
+        // Paths inside an atomic value are left over from another schema.
         case (.array, _), (.object, _): return .null
         case (.null, _), (.bool, _), (.integer, _), (.double, _), (.string, _): return value
         }

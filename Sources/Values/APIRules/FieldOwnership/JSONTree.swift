@@ -1,6 +1,6 @@
 package import Documents
 
-/// JSON beside its schema, as the walks over owned fields see it.
+/// A JSON value with its schema, for the field ownership algorithms.
 package struct JSONTree<Schema: OwnershipSchema>: OwnershipTree {
     package let value: JSONValue
     package let schema: Schema
@@ -17,7 +17,7 @@ package struct JSONTree<Schema: OwnershipSchema>: OwnershipTree {
         self.value.hasSameContent(as: other.value)
     }
 
-    /// Members that the schema does not have are not among them.
+    /// The object's members, except for those that the schema does not declare.
     package var members: [OwnershipMember<JSONTree<Schema>>] {
         guard case .object(let object) = self.value else { return [] }
         return object.members.compactMap { member in

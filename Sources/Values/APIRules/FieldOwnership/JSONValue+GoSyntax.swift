@@ -1,6 +1,6 @@
 internal import Documents
 
-/// JSON as Go prints it once decoded, because structured-merge-diff's messages hold it so.
+/// Formats JSON as Go prints the decoded values, because structured-merge-diff's messages use that form.
 extension JSONValue {
     /// Go's `%T`.
     var goTypeName: String {

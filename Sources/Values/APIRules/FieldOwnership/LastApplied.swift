@@ -7,9 +7,9 @@ enum LastApplied {
     /// The manager that takes over.
     static let manager = "kubectl"
 
-    /// The fields that the annotation's configuration set and that the object still has so: they are the manager's own,
-    /// so that changing them is no conflict.
-    /// - Returns: nil where there is no annotation of the object's version.
+    /// Returns the fields that the annotation's configuration set and that still have those values. They belong to the
+    /// manager, so changing them is not a conflict.
+    /// - Returns: nil if there is no annotation for the object's version.
     static func fields<Schema: OwnershipSchema>(in live: JSONTree<Schema>) -> FieldSet? {
         guard let text = Self.text(in: live.value), let value = try? JSONParser.parse(text),
             value["apiVersion"] == live.value["apiVersion"]

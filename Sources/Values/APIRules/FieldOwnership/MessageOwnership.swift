@@ -5,7 +5,7 @@ package import Wire
 /// The ownership rules of built-in kinds, read from the schema's options.
 package struct MessageOwnership: OwnershipSchema {
     private enum Place {
-        /// A message, or a scalar of a kind; the field says what its options are, where it stands in one.
+        /// A message or a scalar. The field, if there is one, supplies its options.
         case single(FieldSchema.Kind, FieldSchema?)
         case list(FieldSchema)
         case map(FieldSchema)

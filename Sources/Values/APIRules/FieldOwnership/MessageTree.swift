@@ -2,19 +2,19 @@ package import Documents
 internal import KubernetesAPI
 package import Wire
 
-/// A message as the walks over owned fields see it. Its members are those that its JSON has, so a field that is not
-/// set is a member when JSON does not leave it out.
+/// A message, for the field ownership algorithms. Its members are those of its JSON, so an unset field is a member if
+/// JSON does not omit it.
 package struct MessageTree: OwnershipTree {
     private enum Content {
         case null
         case value(Value)
-        /// A message that is not set but stands in JSON: `{}`.
+        /// An unset message that JSON shows as `{}`.
         case empty(MessageSchema)
     }
 
     private let content: Content
     private let rules: MessageOwnership
-    /// Of lists and maps: the field they stand in.
+    /// The field that holds the value, for lists and maps.
     private let field: FieldSchema?
 
     package init(_ message: Message) {
@@ -46,7 +46,7 @@ package struct MessageTree: OwnershipTree {
         switch (self.content, other.content) {
         case (.null, .null), (.empty, .empty): true
         case (.value(let left), .value(let right)): left == right
-        // A zero that JSON shows equals the same zero that is not set.
+        // A zero value that JSON shows equals an unset field.
         case (.value(let value), .null), (.null, .value(let value)): self.field?.isPointer == false && value.isZero
         case (.value(let value), .empty), (.empty, .value(let value)): value.isZero
         case (.empty, .null), (.null, .empty): false

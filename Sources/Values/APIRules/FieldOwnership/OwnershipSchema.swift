@@ -10,12 +10,12 @@ package protocol OwnershipSchema: Sendable {
     func declares(_ name: String) -> Bool
     /// The schema of a list's elements.
     var element: Self? { get }
-    /// The value of a key member of this list's elements that an element leaves out.
+    /// Returns the default of a key member, for list elements that omit it.
     func keyDefault(_ name: String) -> JSONValue?
 }
 
 extension OwnershipSchema {
-    /// The structure of a value, which decides where the schema does not.
+    /// Returns a value's structure. If the schema does not describe it, the value's own type decides.
     func structure(of value: JSONValue) -> FieldStructure {
         guard case .free = self.structure else { return self.structure }
         switch value {

@@ -1,18 +1,18 @@
 package import Documents
 
-/// A value beside its schema, as the walks over owned fields see it: a message, or JSON of any kind.
+/// A value with its schema, for the field ownership algorithms: a message, or JSON of any kind.
 package protocol OwnershipTree: Sendable {
     var structure: FieldStructure { get }
-    /// No value, or one that says that there is none.
+    /// True if the value is absent or null.
     var isNull: Bool { get }
     func isEqual(to other: Self) -> Bool
-    /// The members of an object, sorted by the bytes of their names. None of null.
+    /// The members of an object, sorted by the bytes of their names; empty for null.
     var members: [OwnershipMember<Self>] { get }
-    /// The elements of a list. None of null.
+    /// The elements of a list; empty for null.
     var elements: [Self] { get }
-    /// The scalar as JSON; nil where the value is none.
+    /// The scalar as JSON; nil if the value is not a scalar.
     var scalar: JSONValue? { get }
-    /// The value of a key member of a list's element that the element leaves out.
+    /// Returns the default of a key member, for list elements that omit it.
     func keyDefault(_ name: String) -> JSONValue?
 }
 
@@ -28,8 +28,8 @@ package struct OwnershipMember<Tree: OwnershipTree>: Sendable {
 }
 
 extension OwnershipTree {
-    /// The step from this list to each of its elements.
-    /// - Returns: nil where an element has none: it leaves out a key, or is no object.
+    /// Returns the path element for each of this list's elements.
+    /// - Returns: nil if an element has none, because it omits a key or is not an object.
     func steps(to elements: [Self]) -> [FieldPathElement]? {
         switch self.structure {
         case .set:

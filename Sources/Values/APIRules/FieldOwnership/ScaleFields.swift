@@ -1,14 +1,14 @@
-/// The managed fields of a workload and those of its subresource `scale`, which has the number of replicas only.
+/// Translates managed fields between a workload and its `scale` subresource, which has only the replica count.
 package struct ScaleFields: Sendable {
     private static let scaleVersion = "autoscaling/v1"
     private static let replicas = FieldSet(paths: [[.member("spec"), .member("replicas")]])
 
     /// The version of the workload that the request is for.
     private let parentVersion: String
-    /// The number of replicas in the workload.
+    /// The path of the workload's replicas field, as a field set.
     private let parentReplicas: FieldSet
 
-    /// - Parameter replicas: where the workload has their number.
+    /// - Parameter replicas: the path of the workload's replicas field.
     package init(parentVersion: String, replicas: [String]) {
         self.parentVersion = parentVersion
         self.parentReplicas = FieldSet(paths: [replicas.map { .member($0) }])
@@ -27,7 +27,7 @@ package struct ScaleFields: Sendable {
         owned.apiVersion == self.parentVersion && !owned.fields.intersection(self.parentReplicas).isEmpty
     }
 
-    /// Brings what became of the owners in `scale` back to the workload.
+    /// Copies ownership changes from the `scale` subresource back to the workload.
     package func note(_ scale: FieldManagers, in parent: inout FieldManagers) {
         for (key, owned) in parent.owned where self.hasReplicas(owned) && scale.owned[key] == nil {
             let rest = owned.fields.subtracting(self.parentReplicas)
@@ -35,7 +35,7 @@ package struct ScaleFields: Sendable {
             if rest.isEmpty { parent.owned[key] = nil }
         }
         for (key, owned) in scale.owned where !owned.fields.intersection(Self.replicas).isEmpty {
-            // Who has more than the replicas keeps the rest, and the time.
+            // A manager that already has an entry keeps its other fields and its time.
             guard parent.owned[key] == nil else { continue }
             parent.owned[key] = FieldManagers.Owned(
                 fields: self.parentReplicas,
@@ -45,7 +45,7 @@ package struct ScaleFields: Sendable {
         }
     }
 
-    /// Kubernetes notes no time for the managers that came through `scale`.
+    /// Clears the times of the `scale` subresource's managers, because Kubernetes records none for them.
     package static func dropTimes(in parent: inout FieldManagers) {
         for key in parent.owned.keys where key.subresource == "scale" { parent.owned[key]?.time = nil }
     }

@@ -26,7 +26,7 @@ struct JSONPatcher {
             guard (self.value(at: operation.path) ?? .null) == value else { throw Patch.unprocessable }
         case .move:
             let moved = try self.source(operation)
-            // To measure what moves down costs as much as to copy it.
+            // A value that moves deeper must be measured, which costs as much as copying it.
             if operation.path.tokens.count > operation.from?.tokens.count ?? 0 {
                 try self.charge(moved, at: operation.path)
             }
@@ -46,7 +46,7 @@ struct JSONPatcher {
         try Self.checkDepth(of: json, at: pointer)
     }
 
-    /// A few operations could nest a document deeper than the stack reaches.
+    /// Throws if the value would be nested too deeply, because a few operations could otherwise overflow the stack.
     private static func checkDepth(of json: [UInt8], at pointer: JSONPointer) throws(StatusError) {
         guard pointer.tokens.count + JSONParser.depth(of: json) > JSONParser.depthMax else { return }
         throw .badRequest("the patch nests the object deeper than \(JSONParser.depthMax) levels")

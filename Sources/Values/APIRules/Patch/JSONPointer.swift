@@ -2,7 +2,7 @@
 struct JSONPointer: Hashable {
     var tokens: [String]
 
-    /// Nil where the text is no pointer.
+    /// Parses a pointer; nil if the text is invalid.
     init?(_ text: String) {
         guard text.isEmpty || text.hasPrefix("/") else { return nil }
         self.tokens = text.split(separator: "/", omittingEmptySubsequences: false).dropFirst().map { token in

@@ -2,7 +2,7 @@ package import Documents
 package import KubernetesAPI
 package import Wire
 
-/// The ways in which a request can say how to change an object. Each works on the object's JSON.
+/// The patch types of the API. Each works on the object's JSON.
 package enum Patch {
     /// The most operations in one JSON patch.
     package static let operationsMax = 10_000
@@ -25,7 +25,7 @@ package enum Patch {
     }
 
     /// Applies a JSON patch (RFC 6902), all of it or nothing.
-    /// - Throws: a bad request where the patch is none, `Invalid` where it does not fit the object.
+    /// - Throws: a bad request if the patch is malformed, `Invalid` if it does not fit the object.
     package static func json(_ patch: JSONValue, to original: JSONValue) throws(StatusError) -> JSONValue {
         let operations = try JSONPatchOperation.list(patch)
         guard operations.count <= Self.operationsMax else {
@@ -61,6 +61,6 @@ package enum Patch {
 }
 
 extension JSONObject {
-    /// The members that a patch takes away.
+    /// The keys with a null value, which a patch removes.
     var keysOfNull: TextSet { TextSet(self.members.filter { $0.value == .null }.map(\.key)) }
 }

@@ -25,9 +25,9 @@ extension StrategicMerge {
             guard let object = change.object, let key = object[mergeKey] else {
                 throw StatusError(.unknown, "map: \(change.goText) does not contain declared merge key: \(mergeKey)")
             }
-            // A list that is new is taken as it is, also with a key that stands twice.
+            // A new list is taken as it is, even with duplicate keys.
             let place = original.isEmpty ? nil : places[key]
-            // Each merge takes as long as the element is large, however little it changes.
+            // Repeats are limited because each merge costs time in proportion to the element's size.
             if let place {
                 repeats[place, default: 0] += 1
                 guard repeats[place, default: 0] <= Patch.repeatsMax else {
@@ -50,7 +50,7 @@ extension StrategicMerge {
         return Self.ordered(result, byPatch: order ?? changes, server: original, mergeKey: mergeKey)
     }
 
-    /// Elements with `$patch` say what becomes of the list or of one element, and are no elements themselves.
+    /// Applies and removes the `$patch` elements, which are directives that replace the list or delete an element.
     private static func carryOutDirectives(
         _ patch: [JSONValue],
         original: [JSONValue],

@@ -49,7 +49,7 @@ enum StrategicMerge {
         order: [JSONValue]?,
         context: PatchContext
     ) throws(StatusError) -> JSONValue {
-        // A field that there is not is taken as it is: whoever reads the object tells of it.
+        // An unknown field is merged without a schema. Decoding the result reports it.
         let context = order == nil && !context.has(change.key) ? PatchContext.free : context
         switch change.value {
         case .object(let changes):
@@ -78,18 +78,19 @@ enum StrategicMerge {
         }
     }
 
-    /// `merge` is one as well: Kubernetes names it as a directive and accepts it nowhere.
+    /// Returns the error for an unknown `$patch` directive. That includes `merge`, which Kubernetes defines but never
+    /// accepts.
     static func unknownDirective(_ directive: JSONValue, _ patch: JSONValue) -> StatusError {
         StatusError(.unknown, "unknown patch type: \(directive.goText) in map: \(patch.goText)")
     }
 
-    /// `$retainKeys` lists the members that may stay: those of a union that is not chosen any more go.
+    /// Applies `$retainKeys`: removes all members that it does not list, such as those of a union's previous choice.
     private static func retain(_ patch: inout JSONObject, _ original: inout JSONObject) throws(StatusError) {
         guard let value = patch[Self.retainKeys] else { return }
         patch[Self.retainKeys] = nil
         guard let elements = value.array else { throw Self.badRetainKeys }
         let kept = TextSet(elements.compactMap(\.string))
-        // What is null goes anyway: clients name so the members of the union that was chosen before.
+        // Null members need not be listed: clients use them to clear the union's previous choice.
         let named = patch.members.filter { !$0.key.hasPrefix("$") && $0.value != .null }.map(\.key)
         guard kept.count == elements.count, named.allSatisfy(kept.contains) else { throw Self.badRetainKeys }
         original.remove(TextSet(original.keys).subtracting(kept))

@@ -4,7 +4,7 @@ internal import Wire
 /// Expands `matchLabelKeys` and `mismatchLabelKeys` for one pod: they select pods with, or without, its own label
 /// values.
 package enum AffinityKeys {
-    /// Adds that to the selectors of a new pod's affinity, which say all there is to look at.
+    /// Adds the expanded keys to the label selectors of a new pod's affinity, so that the selectors alone are enough.
     package static func resolve(in pod: inout CoreV1.Pod) {
         guard var affinity = pod.spec.affinity else { return }
         let labels = pod.metadata.labels

@@ -1,14 +1,13 @@
 package import KubernetesAPI
 internal import Wire
 
-/// AppArmor profiles as annotations name them, one for each container: older clients write only these, older nodes read
-/// only these.
+/// The legacy per-container AppArmor annotations. Older clients write only these, and older nodes read only these.
 package enum AppArmorAnnotation {
     static let prefix = "container.apparmor.security.beta.kubernetes.io/"
     package static let deprecation = #"deprecated since v1.30; use the "appArmorProfile" field instead"#
 
-    /// Has the annotations and fields of a new pod say the same.
-    /// - Returns: the annotations that said something that no field did.
+    /// Synchronizes the AppArmor annotations and fields of a new pod.
+    /// - Returns: the annotations that specified a profile which no field did.
     package static func align(_ pod: inout CoreV1.Pod) -> [String] {
         guard pod.spec.os?.name != "windows" else { return [] }
         let common = pod.spec.securityContext?.appArmorProfile
@@ -48,7 +47,7 @@ package enum AppArmorAnnotation {
         }
     }
 
-    /// Nil where the annotation names none that there can be.
+    /// Parses an annotation value; nil if it is not a valid profile.
     private static func profile(_ text: String) -> CoreV1.AppArmorProfile? {
         var profile = CoreV1.AppArmorProfile()
         switch text {

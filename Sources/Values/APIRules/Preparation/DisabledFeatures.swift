@@ -1,8 +1,8 @@
 package import KubernetesAPI
 package import Wire
 
-/// The features that Kubernetes 1.32 has switched off. A write loses what belongs to them, unless the object made use
-/// of the feature before, or somebody has switched it on.
+/// Handles the feature gates that are off by default in Kubernetes 1.32. Their fields are dropped from a write, unless
+/// the object already used the feature or the gate is enabled.
 package enum DisabledFeatures {
     /// The feature-gated fields of one message type.
     private struct Plan {
@@ -14,7 +14,7 @@ package enum DisabledFeatures {
         }
 
         var fields: [Field] = []
-        /// The fields whose messages have some.
+        /// The message fields that contain feature-gated fields.
         var children: [Int] = []
     }
 
@@ -25,7 +25,7 @@ package enum DisabledFeatures {
         "VolumeAttributesClass", "MaxUnavailableStatefulSet", "DRAAdminAccess", "DRAResourceClaimDeviceStatus",
     ]
 
-    /// Fields of which the schema does not say what they belong to.
+    /// The feature gates of fields for which the schema names none.
     private static let others = [
         "k8s.io.api.core.v1.PodSpec.hostUsers": "UserNamespacesSupport",
         "k8s.io.api.core.v1.SecurityContext.procMount": "ProcMountType",
@@ -34,7 +34,7 @@ package enum DisabledFeatures {
 
     private static let plans: [MessageSchema: Plan] = {
         var plans: [MessageSchema: Plan] = [:]
-        // What a node says of its runtime it may say in any case.
+        // A node may report its runtime's features regardless of feature gates.
         for schema in MessageSchema.all where schema.shortName != "NodeRuntimeHandlerFeatures" {
             let fields = schema.fields.compactMap { field -> Plan.Field? in
                 let feature = field.featureGate ?? Self.others["\(schema.name).\(field.name)"]
@@ -52,10 +52,10 @@ package enum DisabledFeatures {
         return plans
     }()
 
-    /// Takes out what belongs to them.
+    /// Removes the fields of disabled features.
     /// - Parameters:
-    ///   - old: the object as it was; nil of a new one.
-    ///   - gates: what is on all the same.
+    ///   - old: the object before the change; nil on create.
+    ///   - gates: the feature gates that are enabled.
     package static func drop(
         from object: inout Message,
         unlessIn old: Message?,
@@ -115,7 +115,7 @@ package enum DisabledFeatures {
         }
     }
 
-    /// A volume that is nothing else goes as a whole, and so do its mounts.
+    /// Removes image volumes entirely, together with their mounts.
     private static func dropImageVolumes(from spec: inout CoreV1.PodSpec) {
         let names = Set(spec.volumes.filter { $0.volumeSource.image != nil }.map(\.name))
         guard !names.isEmpty else { return }

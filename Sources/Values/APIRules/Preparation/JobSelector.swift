@@ -16,12 +16,12 @@ enum JobSelector {
             Self.uidLabel: uid, Self.oldLabels.uid: uid, Self.nameLabel: job.metadata.name,
             Self.oldLabels.name: job.metadata.name,
         ]
-        // A label that is there already and says something else makes the selector miss, which validation reports.
+        // An existing label with another value is kept. The selector then does not match, which validation reports.
         job.spec.template.metadata.labels.merge(labels) { held, _ in held }
         var selector = job.spec.selector ?? MetaV1.LabelSelector()
         if selector.matchLabels[Self.uidLabel] == nil { selector.matchLabels[Self.uidLabel] = uid }
         job.spec.selector = selector
-        // A job without labels has those of its pods, these included.
+        // A Job without labels gets those of its pod template, including the generated ones.
         if job.metadata.labels.isEmpty { job.metadata.labels = job.spec.template.metadata.labels }
     }
 

@@ -10,7 +10,7 @@ package enum ObjectPreparation {
         DisabledFeatures.drop(from: &object, unlessIn: nil, gates)
         switch object.schema {
         case BatchV1.Job.schema: Self.edit(BatchV1.Job.self, object: &object, JobSelector.generate)
-        // The label with its name is a default, and a generated name came after those.
+        // The namespace's name label is set by defaulting, which ran before a name was generated.
         case CoreV1.Namespace.schema: Defaults.apply(to: &object)
         case AppsV1.DaemonSet.schema:
             Self.edit(AppsV1.DaemonSet.self, object: &object) {
@@ -20,8 +20,8 @@ package enum ObjectPreparation {
         }
     }
 
-    /// Gives a new Job, whose defaults are set and tracked, back the labels that it came with: one that came without
-    /// gets those of its pods once their selector is generated.
+    /// Restores the labels that a new Job was sent with, after defaulting and field tracking. A Job without labels then
+    /// inherits those of its pod template only after the selector has been generated.
     package static func deferInheritedLabels(of object: inout Message, sent: Message) {
         guard object.schema == BatchV1.Job.schema else { return }
         Self.edit(BatchV1.Job.self, object: &object) { job in
@@ -55,7 +55,7 @@ package enum ObjectPreparation {
         }
     }
 
-    /// Prepares a change of an object, through its own address or through a subresource.
+    /// Prepares an update of an object, made directly or through a subresource.
     package static func update(
         _ object: inout Message,
         from old: Message,
@@ -69,7 +69,7 @@ package enum ObjectPreparation {
             }
         }
         DisabledFeatures.drop(from: &object, unlessIn: old, gates)
-        // Only its own subresource takes a finalizer off a namespace's spec.
+        // Only the `finalize` subresource may change a namespace's `spec.finalizers`.
         if object.schema == CoreV1.Namespace.schema, subresource != "finalize" {
             let finalizers = CoreV1.Namespace(underlying: old).spec.finalizers
             Self.edit(CoreV1.Namespace.self, object: &object) { $0.spec.finalizers = finalizers }
@@ -95,7 +95,7 @@ package enum ObjectPreparation {
 }
 
 extension ObjectPreparation {
-    /// The parts of a pod that have addresses of their own: a write through one changes nothing else.
+    /// The subresources of a pod. A write through one changes nothing outside its own part.
     private enum PodPart {
         /// The pod that results from writing `sent` through a subresource.
         static func change(of old: CoreV1.Pod, to sent: CoreV1.Pod, through subresource: String) -> CoreV1.Pod {
@@ -111,7 +111,8 @@ extension ObjectPreparation {
             return pod
         }
 
-        /// Containers keep their order, whatever was sent; the node is to see that something is proposed to it.
+        /// Applies a resize, keeping the containers' order, and sets `status.resize` to `Proposed` so that the node
+        /// sees it.
         private static func resize(_ pod: inout CoreV1.Pod, as sent: CoreV1.PodSpec) {
             let old = pod.spec
             Self.resize(&pod.spec.containers, as: sent.containers)

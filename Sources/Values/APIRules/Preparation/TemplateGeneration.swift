@@ -1,6 +1,6 @@
 internal import KubernetesAPI
 
-/// The count of a daemon set's templates, kept in an annotation for old clients.
+/// The generation of a DaemonSet's template, kept in an annotation for old clients.
 enum TemplateGeneration {
     private static let annotation = "deprecated.daemonset.template.generation"
 

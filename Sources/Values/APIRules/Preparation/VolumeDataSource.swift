@@ -1,9 +1,9 @@
 internal import KubernetesAPI
 internal import Wire
 
-/// The two fields that say what a claim's volume is filled from: an old one and the one that replaced it.
+/// The data source of a PVC: the old field `dataSource` and its replacement `dataSourceRef`.
 enum VolumeDataSource {
-    /// Gives each what the other says, where only one is set.
+    /// Copies the field that is set to the other, if only one is set.
     static func align(_ spec: inout CoreV1.PersistentVolumeClaimSpec) {
         if let source = spec.dataSource, spec.dataSourceRef == nil {
             // The old field has always dropped what is neither a claim nor a snapshot (KEP-1495).

@@ -7,7 +7,7 @@ package enum HumanDuration {
     /// `5m23s`, `3h`, `2d4h`, `2y30d`.
     package static func text(_ duration: Duration) -> String {
         let seconds = duration.components.seconds
-        // Clocks of machines differ a little: what is barely in the future is now.
+        // Machines' clocks differ a little, so a time just in the future counts as now.
         if seconds < -1 { return "<invalid>" }
         if seconds < 0 { return "0s" }
         if seconds < 120 { return "\(seconds)s" }

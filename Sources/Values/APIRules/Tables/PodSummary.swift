@@ -8,7 +8,7 @@ package struct PodSummary: Hashable, Sendable {
     package private(set) var reason: String
     /// Containers that pass their readiness probes, sidecars included.
     package private(set) var readyContainers = 0
-    /// Containers that run on, sidecars included.
+    /// The number of long-running containers, sidecars included.
     package private(set) var totalContainers: Int
     /// The containers' restart count.
     package private(set) var restarts: Int64 = 0
@@ -43,7 +43,7 @@ package struct PodSummary: Hashable, Sendable {
         return "\(self.restarts) (\(HumanDuration.age(of: lastRestart, at: now)) ago)"
     }
 
-    /// - Returns: whether an init container has still to end well.
+    /// - Returns: true if an init container has not yet completed successfully.
     private mutating func readInitContainers(_ pod: CoreV1.Pod, _ sidecars: Set<String>) -> Bool {
         for (index, container) in pod.status.initContainerStatuses.enumerated() {
             self.countRestarts(of: container)
@@ -67,7 +67,7 @@ package struct PodSummary: Hashable, Sendable {
     }
 
     private mutating func readContainers(_ pod: CoreV1.Pod, _ sidecars: Set<String>) {
-        // Of the init containers only those that run on count from now on.
+        // From now on, sidecars are the only init containers whose restarts count.
         self.restarts = 0
         self.lastRestart = nil
         for container in pod.status.initContainerStatuses where sidecars.contains(container.name) {

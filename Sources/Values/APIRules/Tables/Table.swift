@@ -18,11 +18,11 @@ package struct Table: Sendable {
     private let include: Include
     private let now: Instant
 
-    /// The table of a kind.
+    /// Creates the table of a kind.
     /// - Parameters:
-    ///   - schema: of the objects, in the version in which they are shown.
-    ///   - custom: what the definition of a custom resource says; nil of built-in kinds.
-    ///   - now: what ages are told by.
+    ///   - schema: the schema of the objects, in the version in which they are shown.
+    ///   - custom: the CRD version of a custom resource; nil for built-in kinds.
+    ///   - now: the time from which ages are computed.
     package init(of schema: MessageSchema, custom: CustomKind? = nil, include: Include = .metadata, now: Instant) {
         self.columns = custom?.tableColumns ?? TableRows.columns(of: schema)
         self.custom = custom
@@ -30,11 +30,11 @@ package struct Table: Sendable {
         self.now = now
     }
 
-    /// The table as JSON text, the only encoding it has.
+    /// Returns the table as JSON text, the only encoding it has.
     /// - Parameters:
-    ///   - objects: one a row.
+    ///   - objects: the objects, one per row.
     ///   - metadata: `resourceVersion`, `continue` and `remainingItemCount` of the list that the table stands for.
-    ///   - hasColumns: whether it says what the columns are; in a watch only the first one does.
+    ///   - hasColumns: true to include the column definitions; in a watch only the first table does.
     package func json(_ objects: [Message], metadata: MetaV1.ListMeta, hasColumns: Bool = true) -> [UInt8] {
         var writer = JSONWriter()
         writer.raw(#"{"kind":"Table","apiVersion":"meta.k8s.io/v1","metadata":"#)
@@ -50,7 +50,7 @@ package struct Table: Sendable {
         return writer.bytes
     }
 
-    /// One of its rows as JSON text.
+    /// Returns an object's row as JSON text.
     package func row(_ object: Message) -> [UInt8] {
         let row = self.cells(of: object)
         var writer = JSONWriter()

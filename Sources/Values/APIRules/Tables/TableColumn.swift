@@ -4,11 +4,11 @@ package struct TableColumn: Hashable, Sendable {
     package var name: String
     /// string, integer, boolean or date.
     package var type: String
-    /// `name` where the cells name the objects.
+    /// The format, such as `name` for the column with the objects' names.
     package var format: String
     /// A human-readable description of the column.
     package var description: String
-    /// Above 0: shown by wide output only.
+    /// The priority. A column above 0 is shown only in wide output.
     package var priority: Int64
 
     /// Makes a column.

@@ -65,7 +65,8 @@ extension TableRows {
         }
     }
 
-    /// Tells averages of the metrics that may have either; those of pods and resources are always averages.
+    /// The suffix that marks an average where a metric may also be a total. Pod and resource metrics are always
+    /// averages.
     private static let average = " (avg)"
 
     private static func text(

@@ -5,7 +5,7 @@ internal import Wire
 
 /// The printer columns of each kind, as kube-apiserver sends them to `kubectl get`, and the cells under them.
 enum TableRows {
-    /// By message type; kinds that are not here show their name and the time of their creation.
+    /// The row functions by message type. Other kinds show their name and creation time.
     static let functions = Self.table.functions
 
     /// The printer columns of a kind.
@@ -99,7 +99,7 @@ enum CellText {
         return (try? LabelSelector(selector)).map { Self.orNone($0.description) } ?? "<error>"
     }
 
-    /// At most three, then how many more there are.
+    /// Joins the first three items, followed by the number of the rest.
     static func few(_ items: [String], separator: String = ",") -> String {
         let shown = items.prefix(3).joined(separator: separator)
         return items.count > 3 ? "\(shown) + \(items.count - 3) more..." : shown

@@ -20,13 +20,13 @@ enum Check {
         value.isEmpty ? [.required(path)] : []
     }
 
-    /// - Parameter supported: in the order that the message lists them.
+    /// - Parameter supported: the valid values, in the order that the message lists them.
     static func oneOf(_ value: String, supported: [String], at path: FieldPath) -> [FieldError] {
         if value.isEmpty { return [.required(path)] }
         return supported.contains(value) ? [] : [.notSupported(path, value, supported)]
     }
 
-    /// The same for an optional field, in which an empty text is a value like any other.
+    /// Checks that an optional field, if set, has a supported value. An empty string is not treated as unset.
     static func oneOf(ifSet value: String?, _ supported: [String], _ path: FieldPath) -> [FieldError] {
         guard let value, !supported.contains(value) else { return [] }
         return [.notSupported(path, value, supported)]
@@ -42,7 +42,7 @@ enum Check {
         value.isEmpty ? [] : Self.name(value, at: path, rule: rule)
     }
 
-    /// Applies one of `NameRules` to a text that may not.
+    /// Applies one of `NameRules` to a required text.
     static func name(required value: String, _ path: FieldPath, _ rule: (String) -> [String]) -> [FieldError] {
         value.isEmpty ? [.required(path)] : Self.name(value, at: path, rule: rule)
     }
@@ -113,7 +113,7 @@ enum Check {
         elements.count > max ? [.tooMany(path, count: elements.count, max: max)] : []
     }
 
-    /// The name of something that belongs to whoever has the domain before the slash: `acme.io/foo`.
+    /// Validates a domain-prefixed path such as `acme.io/foo`.
     static func domainPath(_ value: String, _ path: FieldPath) -> [FieldError] {
         if value.isEmpty { return [.required(path)] }
         let parts = value.split(separator: "/", maxSplits: 1, omittingEmptySubsequences: false).map(String.init)
@@ -124,19 +124,19 @@ enum Check {
             + Self.name(parts[1], at: path, rule: NameRules.httpPath)
     }
 
-    /// Reports every value that stands earlier in the list already.
+    /// Reports every value that already occurs earlier in the list.
     static func unique(_ values: [(value: String, path: FieldPath)]) -> [FieldError] {
         var seen: TextSet = []
         return values.filter { !$0.value.isEmpty && !seen.insert($0.value).inserted }
             .map { .duplicate($0.path, .string($0.value)) }
     }
 
-    /// A path that stays below where it is mounted.
+    /// Validates a relative path without `..` elements.
     static func descendingPath(_ value: String, _ path: FieldPath) -> [FieldError] {
         (value.hasPrefix("/") ? [.invalid(path, value, "must be a relative path")] : []) + Self.noBacksteps(value, path)
     }
 
-    /// The path of a file in a volume that is written at once: names that begin with two dots are for the writer.
+    /// Validates a file path in an atomically written volume, where names that begin with `..` are reserved.
     static func filePath(_ value: String, _ path: FieldPath) -> [FieldError] {
         let errors = Self.required(value, path) + Self.descendingPath(value, path)
         guard value.hasPrefix(".."), value != "..", !value.hasPrefix("../") else { return errors }
@@ -153,7 +153,7 @@ enum Check {
         return [.invalid(path, .integer(mode), "must be a number between 0 and 0777 (octal), both inclusive")]
     }
 
-    /// An address and the number of its bits that count.
+    /// Validates a CIDR.
     static func network(_ value: String, _ path: FieldPath) -> [FieldError] {
         CIDR(value) == nil ? [.invalid(path, value, Self.noNetwork)] : []
     }
@@ -165,7 +165,7 @@ enum Check {
             ? [] : [.invalid(path, value, "must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)")]
     }
 
-    /// An address that other machines may reach: not one that means each machine itself, or its own link.
+    /// Validates an IP address that other machines must reach: not unspecified, loopback or link-local.
     static func nonSpecialAddress(_ value: String, _ path: FieldPath) -> [FieldError] {
         guard let address = IPAddress(value) else { return [.invalid(path, value, "must be a valid IP address")] }
         let obstacle: String

@@ -4,12 +4,12 @@ internal import Wire
 
 /// The fields that a write may not change, by kind.
 ///
-/// Only those are here that are fixed whatever else the object holds; the others have rules of their own.
+/// This lists only unconditionally immutable fields; the others have rules of their own.
 enum ImmutableFields {
-    /// A field, with what is said of its change where that is not what is said of most.
+    /// An immutable field, with the path and message of its error if they differ from the usual ones.
     struct Field: ExpressibleByStringLiteral {
         var path: String
-        /// The place that Kubernetes names, odd as it is.
+        /// The path that Kubernetes reports in the error, which may differ from the real one.
         var place: String
         var forbidden: String?
 
@@ -22,7 +22,7 @@ enum ImmutableFields {
         }
     }
 
-    /// By message type; `DeclaredPathTests` holds the paths against the schema.
+    /// The immutable fields by message type; `DeclaredPathTests` checks the paths against the schema.
     static let table: [MessageSchema: [Field]] = [
         AppsV1.Deployment.schema: ["spec.selector"],
         AppsV1.ReplicaSet.schema: ["spec.selector"],

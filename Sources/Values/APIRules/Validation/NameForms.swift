@@ -16,7 +16,7 @@ enum NameForms {
         }
     }
 
-    /// A prefix that a dash ends is good where a name with a letter in the dash's place is.
+    /// Turns a `generateName` prefix into a name for validation, because a prefix may end in a dash but a name may not.
     static func maskingTrailingDash(_ prefix: String) -> String {
         prefix.count > 1 && prefix.hasSuffix("-") ? prefix.dropLast(2) + "a" : prefix
     }

@@ -11,7 +11,7 @@ enum ObjectMetaRules {
         "kubernetes", "orphan", "foregroundDeletion",
     ]
 
-    /// The groups of the servers beside Kubernetes' own, whose finalizers need no prefix.
+    /// The groups of Kubernetes' extension servers, whose objects may have finalizers without a domain prefix.
     private static let extensionGroups: TextSet = ["apiextensions.k8s.io", "apiregistration.k8s.io"]
 
     static func errors(_ metadata: MetaV1.ObjectMeta, _ resource: ResourceDefinition) -> [FieldError] {
@@ -101,7 +101,7 @@ enum ObjectMetaRules {
         finalizers.enumerated().flatMap { Self.prefixErrors(ofFinalizer: $1, path.index($0)) }
     }
 
-    /// Only Kubernetes' own finalizers go without a domain.
+    /// Checks that a finalizer has a domain prefix, unless it is one of Kubernetes' standard finalizers.
     static func prefixErrors(ofFinalizer name: String, _ path: FieldPath) -> [FieldError] {
         guard !name.contains("/"), !Self.standardFinalizers.contains(name) else { return [] }
         return [.invalid(path, name, "name is neither a standard finalizer name nor is it fully qualified")]

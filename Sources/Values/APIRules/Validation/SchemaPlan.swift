@@ -3,7 +3,7 @@ internal import Wire
 
 /// The fields that `SchemaRules` checks in one message type, computed once: most need no check.
 struct SchemaPlan: Sendable {
-    /// A text, or a list of texts, that must be one of a set of words.
+    /// An enum field: a string, or a list of strings, that must be one of a set of values.
     struct Words: Sendable {
         var number: Int
         var json: String
@@ -14,27 +14,27 @@ struct SchemaPlan: Sendable {
     /// A field whose messages have rules.
     struct Child: Sendable {
         var number: Int
-        /// Nil where the message's fields stand among those around it.
+        /// The field's JSON name; nil for an inline message.
         var json: String?
     }
 
     var required: [(number: Int, json: String)] = []
     var words: [Words] = []
     var children: [Child] = []
-    /// The field of bytes that go into JSON as they are.
+    /// The number of the bytes field that holds raw JSON.
     var rawJSON: Int?
 
-    /// Required by the published schema, but an empty text is one.
+    /// The fields that the published schema requires, but that may be empty strings.
     private static let mayBeEmpty: TextSet = [
         "k8s.io.api.apps.v1.StatefulSetSpec.serviceName", "k8s.io.api.core.v1.HTTPHeader.value",
         "k8s.io.api.core.v1.Sysctl.value", "k8s.io.api.storage.v1.TokenRequest.audience",
         "k8s.io.api.discovery.v1.ForZone.name",
     ]
 
-    /// The table knows only some of its words; its kind has a rule of its own.
+    /// The enum fields for which the schema lists only some values. Their kinds have rules of their own.
     private static let incompleteEnums: TextSet = ["k8s.io.api.discovery.v1.EndpointSlice.addressType"]
 
-    /// Messages whose rules say all, but of another place than where they stand.
+    /// The messages that other rules validate completely, but report under a different path than their own.
     private static let ruledElsewhere: TextSet = [
         "k8s.io.api.core.v1.DownwardAPIVolumeFile", "k8s.io.api.core.v1.ObjectFieldSelector",
         "k8s.io.api.core.v1.ResourceFieldSelector", "k8s.io.api.core.v1.ServiceAccountTokenProjection",
@@ -56,7 +56,7 @@ struct SchemaPlan: Sendable {
             let plan = Self.ownRules(of: schema)
             if !plan.required.isEmpty || !plan.words.isEmpty { plans[schema] = plan }
         }
-        // A type that holds one with rules has work too.
+        // A type that contains one with rules needs a plan too.
         let schemas = MessageSchema.holders(of: Set(plans.keys))
         for schema in schemas {
             plans[schema, default: SchemaPlan()].children = schema.fieldsInJSONOrder.compactMap { field in

@@ -20,7 +20,7 @@ enum SchemaRules {
         into errors: inout [FieldError]
     ) {
         if let number = plan.rawJSON, case .bytes(let bytes) = message[number], (try? JSONParser.parse(bytes)) == nil {
-            // Only protobuf can carry this; in a list it would break the JSON of all objects.
+            // Only protobuf can carry invalid JSON here. In a list response it would break the JSON of all objects.
             errors.append(.invalid(path, .raw("<raw>"), "must be JSON"))
         }
         for (number, json) in plan.required where !message.has(number) {

@@ -1,7 +1,7 @@
 package import KubernetesAPI
 package import Wire
 
-/// Says what is wrong with an object, in Kubernetes' words and order. The object has its defaults.
+/// Validates objects, with errors in Kubernetes' wording and order. The object must already have its defaults.
 package enum Validation {
     /// Validates an object on create.
     package static func create(
@@ -9,7 +9,7 @@ package enum Validation {
         _ resource: ResourceDefinition,
         features: FeatureGates = FeatureGates()
     ) -> [FieldError] {
-        // Reviews and bindings are answered, not kept: they need no name.
+        // Reviews and bindings are not stored, so they need no name.
         let isStored = resource.storagePrefix != nil
         var errors = isStored ? ObjectMetaRules.errors(ObjectMetadata.of(object), resource) : []
         if let custom = resource.custom { return custom.errors(object, resource, after: errors).eachOnce }
@@ -20,7 +20,7 @@ package enum Validation {
     }
 
     /// Validates an object on update.
-    /// - Parameter subresource: where the write came through, `status`, `resize`; "" for the object itself.
+    /// - Parameter subresource: the subresource that was written, such as `status`; "" for the object itself.
     package static func update(
         _ object: Message,
         from old: Message,
@@ -32,7 +32,7 @@ package enum Validation {
         var errors = ObjectMetaRules.updateErrors(metadata, from: ObjectMetadata.of(old))
         errors += ObjectMetaRules.errors(metadata, resource)
         if let custom = resource.custom { return custom.errors(object, resource, from: old, after: errors).eachOnce }
-        // What most status writes may touch holds nothing that the rules of the spec look at.
+        // The rules of the spec are skipped, because most subresource writes cannot change what they check.
         guard subresource.isEmpty else {
             if subresource == "status" { errors += ValidationRules.status[object.schema]?(object, old) ?? [] }
             return (errors + (ValidationRules.part[object.schema]?(object, old, subresource) ?? [])).eachOnce
@@ -45,9 +45,9 @@ package enum Validation {
         return Self.withSchemaErrors(errors, object)
     }
 
-    /// The errors that only the API version of a request knows: `events.k8s.io` is stricter than `v1`.
+    /// Returns the errors that are specific to the request's API version: `events.k8s.io` is stricter than `v1`.
     /// - Parameters:
-    ///   - object: in the stored version, as is `old`, which a new object has not.
+    ///   - object: the object in its storage version, like `old`, which is nil on create.
     ///   - served: the resource in the version of the request.
     package static func versionErrors(_ object: Message, from old: Message?, served: ResourceDefinition) -> [FieldError]
     {
@@ -55,12 +55,12 @@ package enum Validation {
         return EventRules.strictErrors(CoreV1.Event(underlying: object), from: old.map { CoreV1.Event(underlying: $0) })
     }
 
-    /// Adds what the schema alone can tell, where no rule has spoken of the field or of what it is in.
+    /// Adds the errors of `SchemaRules`, except for fields that already have an error or are inside one that does.
     private static func withSchemaErrors(_ errors: [FieldError], _ object: Message) -> [FieldError] {
         let named = Set(errors.map(\.field))
         var others = SchemaRules.errors(object).filter { named.isDisjoint(with: $0.field.enclosing) }
         if object.schema == AppsV1.StatefulSet.schema {
-            // Its pods and claims are validated when they are made.
+            // A StatefulSet's pods and PVCs are validated when they are created.
             others.removeAll { $0.code == .required || $0.code == .notSupported }
         }
         return (errors + others).eachOnce
@@ -68,7 +68,7 @@ package enum Validation {
 }
 
 extension [FieldError] {
-    /// The same errors, each only where it stands first.
+    /// The errors without duplicates, in the order of their first occurrence.
     var eachOnce: [FieldError] {
         var seen: Set<FieldError> = []
         return self.filter { seen.insert($0).inserted }

@@ -13,7 +13,7 @@ enum ValidationRules {
     static let creation = Self.table.creation
     /// The rules on update, by message type.
     static let update = Self.table.update
-    /// The kinds of whose changes messages speak before they speak of the object; of most they do after.
+    /// The kinds whose update errors are listed before the object's own errors. For most kinds they come after.
     static let changesFirst: Set<MessageSchema> = [
         CoreV1.Service.schema, CoreV1.ConfigMap.schema, CoreV1.Secret.schema, NetworkingV1.IngressClass.schema,
     ]

@@ -1,7 +1,7 @@
 internal import KubernetesAPI
 internal import Wire
 
-/// Labels of nodes that have other names now.
+/// Warnings about deprecated node labels.
 enum NodeLabelWarnings {
     private static let deprecated = [
         "beta.kubernetes.io/arch": #"deprecated since v1.14; use "kubernetes.io/arch" instead"#,
@@ -16,7 +16,7 @@ enum NodeLabelWarnings {
         "node-role.kubernetes.io/master": #"use "node-role.kubernetes.io/control-plane" instead"#,
     ]
 
-    /// Of the kinds that choose nodes without having pods.
+    /// Returns the warnings for kinds that select nodes but have no pod spec.
     static func texts(of object: Message) -> [String] {
         switch object.schema {
         case StorageV1.StorageClass.schema:
@@ -37,12 +37,12 @@ enum NodeLabelWarnings {
         }
     }
 
-    /// Of labels that are asked for by value.
+    /// Returns the warnings for the keys of a label map.
     static func texts(_ labels: [String: String], _ place: (String) -> FieldPath) -> [String] {
         labels.keys.sorted().compactMap { key in Self.deprecated[key].map { "\(place(key)): \($0)" } }
     }
 
-    /// Of a list's elements by their keys.
+    /// Returns the warnings for the keys of a list of selector requirements.
     static func texts(_ keys: [String], _ path: FieldPath) -> [String] {
         keys.enumerated().compactMap { index, key in Self.text(key, path.index(index).child("key")) }
     }

@@ -3,7 +3,7 @@ package import Wire
 
 /// API warnings for valid objects: about fields that are deprecated, have no effect or are misleading.
 package enum ObjectWarnings {
-    /// - Parameter old: the object as it was; nil of a new one.
+    /// - Parameter old: the object before the change; nil on create.
     package static func texts(of object: Message, from old: Message? = nil) -> [String] {
         if old == nil, let usage = Self.nameUsages[object.schema] {
             return Self.name(ObjectMetadata.of(object).name, usage) + Self.ofKind(object, nil)
@@ -33,14 +33,14 @@ package enum ObjectWarnings {
 
     private static func ofKind(_ object: Message, _ old: Message?) -> [String] {
         if let (template, path) = Self.template(of: object) {
-            // Only a change of what is wanted says it again.
+            // An update repeats the warnings only if it changes the generation.
             if let old, ObjectMetadata.of(old).generation == ObjectMetadata.of(object).generation { return [] }
             return Self.indexedJob(object) + PodWarnings.texts(template.metadata, spec: template.spec, at: path)
                 + Self.claimTemplates(object)
         }
         switch object.schema {
         case CoreV1.Pod.schema:
-            // People write few updates of pods, and components many.
+            // Pod updates get no warnings, because few come from people and many from components.
             guard old == nil else { return [] }
             let pod = CoreV1.Pod(underlying: object)
             return PodWarnings.texts(pod.metadata, spec: pod.spec, at: FieldPath())
@@ -67,7 +67,7 @@ package enum ObjectWarnings {
         }
     }
 
-    /// Custom resources may have the finalizers without a domain that other kinds are refused.
+    /// Warns about new finalizers without a domain, which are allowed in custom resources but not in other kinds.
     private static func finalizers(of object: Message, from old: Message?) -> [String] {
         let added = TextSet(ObjectMetadata.of(object).finalizers).subtracting(
             old.map(ObjectMetadata.of)?.finalizers ?? []
@@ -79,7 +79,7 @@ package enum ObjectWarnings {
         }
     }
 
-    /// The template that a kind makes pods from, and where it stands.
+    /// Returns a workload's pod template and its path.
     private static func template(of object: Message) -> (CoreV1.PodTemplateSpec, FieldPath)? {
         switch object.schema {
         case CoreV1.PodTemplate.schema: (CoreV1.PodTemplate(underlying: object).template, "template")

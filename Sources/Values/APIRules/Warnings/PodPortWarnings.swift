@@ -31,7 +31,7 @@ enum PodPortWarnings {
     private static func relation(_ port: CoreV1.ContainerPort, _ other: CoreV1.ContainerPort) -> String? {
         if port.hostIP == other.hostIP, port.hostPort == other.hostPort { return "duplicate" }
         if port.hostPort == 0 || other.hostPort == 0 { return "overlapping" }
-        // One of them means all addresses of the host.
+        // An empty `hostIP` means all addresses of the host.
         let isAmbiguous = port.hostPort == other.hostPort && port.hostIP.isEmpty != other.hostIP.isEmpty
         return isAmbiguous ? "dangerously ambiguous" : nil
     }

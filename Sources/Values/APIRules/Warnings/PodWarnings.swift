@@ -8,14 +8,14 @@ enum PodWarnings {
     private static let noSelector = "a null labelSelector results in matching no pod"
     /// The resources that are counted in whole bytes.
     private static let bytes = ["memory", "ephemeral-storage"]
-    /// Annotations that did something once.
+    /// The annotations that no longer work, each with the version since when and the field that replaced it.
     private static let annotations = [
         ("scheduler.alpha.kubernetes.io/critical-pod", "v1.16+", "priorityClassName"),
         ("security.alpha.kubernetes.io/sysctls", "v1.11+", "sysctls"),
         ("security.alpha.kubernetes.io/unsafe-sysctls", "v1.11+", "sysctls"),
     ]
 
-    /// - Parameter path: where the template stands; the root for a pod.
+    /// - Parameter path: the path of the template; the root for a pod.
     static func texts(_ metadata: MetaV1.ObjectMeta, spec: CoreV1.PodSpec, at path: FieldPath) -> [String] {
         let place = path.child("spec")
         let notes = path.child("metadata").child("annotations")
@@ -44,7 +44,7 @@ enum PodWarnings {
                 warnings.append("\(notes.key(seccomp)): \(Self.useSeccompField)")
             }
             let appArmor = AppArmorAnnotation.prefix + container.name
-            // Of a pod's own this is told where it becomes a field.
+            // For a pod, this warning is given when the annotation is converted to a field.
             if !path.isRoot, metadata.annotations[appArmor] != nil,
                 (container.securityContext?.appArmorProfile ?? spec.securityContext?.appArmorProfile) == nil
             {
@@ -75,7 +75,7 @@ enum PodWarnings {
         return warnings + Self.affinity(spec.affinity, place.child("affinity"))
     }
 
-    /// In the order in which messages speak of them.
+    /// Returns the containers with their paths, in the order in which warnings list them.
     private static func containers(
         of spec: CoreV1.PodSpec,
         _ path: FieldPath
@@ -118,7 +118,7 @@ enum PodWarnings {
         }
     }
 
-    /// A variable may be set twice where the second value is made from the first: `$(PATH):/more`.
+    /// Warns about variables that are set twice, unless the second value extends the first: `$(PATH):/more`.
     private static func environment(_ variables: [CoreV1.EnvVar], _ path: FieldPath) -> [String] {
         var seen: TextSet = []
         return variables.enumerated().compactMap { index, variable in

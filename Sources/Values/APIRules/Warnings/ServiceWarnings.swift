@@ -30,7 +30,7 @@ enum ServiceWarnings {
         return warnings
     }
 
-    /// An address of IPv6 can be written in many ways; whoever compares texts takes them for different ones.
+    /// Warns about a non-canonical IPv6 address, which clients that compare strings would treat as a different one.
     private static func form(of text: String, _ noun: String, _ path: FieldPath) -> [String] {
         let parts = text.split(separator: "/", maxSplits: 1)
         guard text.contains(":"), let first = parts.first, let address = IPAddress(String(first)) else { return [] }

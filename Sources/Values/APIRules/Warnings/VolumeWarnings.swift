@@ -3,7 +3,7 @@ internal import Wire
 
 /// Warnings for PersistentVolumes and their claims.
 enum VolumeWarnings {
-    /// The sources that nothing serves any more: their names in JSON and in messages, and since when.
+    /// The deprecated volume sources: their names in JSON and in messages, and the deprecation notice.
     private static let retired = [
         ("photonPersistentDisk", "photonPersistentDisk", "deprecated in v1.11, non-functional in v1.16+"),
         ("gitRepo", "gitRepo", "deprecated in v1.11"),
@@ -15,10 +15,10 @@ enum VolumeWarnings {
         ("cephfs", "cephfs", "deprecated in v1.28, non-functional in v1.31+"),
         ("rbd", "rbd", "deprecated in v1.28, non-functional in v1.31+"),
     ]
-    /// Those of which persistent volumes are not warned.
+    /// The deprecated sources that cause no warning in a PV.
     private static let silent: TextSet = ["flocker", "quobyte"]
 
-    /// Of a pod's volumes.
+    /// Returns the warnings for a pod's volumes.
     static func texts(_ volumes: [CoreV1.Volume], _ path: FieldPath) -> [String] {
         volumes.enumerated().flatMap { index, volume -> [String] in
             let place = path.index(index)
@@ -60,7 +60,7 @@ enum VolumeWarnings {
         return [#"\#(place): deprecated since v1.8; use "storageClassName" attribute instead"#]
     }
 
-    /// Of an amount that is to be bytes and has a part of one, as `memory: 100m` for a hundred megabytes.
+    /// Warns about a fractional number of bytes, such as `memory: 100m` written for 100 megabytes.
     static func fraction(_ amounts: [String: Resource.Quantity], name: String, at path: FieldPath) -> [String] {
         guard let amount = amounts[name]?.amount, amount.rounded(to: 0) != amount else { return [] }
         return ["\(path.key(name)): fractional byte value \"\(amount)\" is invalid, must be an integer"]

@@ -1,12 +1,12 @@
 /// Static size bounds for the values of a declared type.
 package final class CELBounds: Sendable {
-    /// The most that `size()` may come to; 0 where the type has none.
+    /// The maximum result of `size()`; 0 for a type without a size.
     package let sizeMax: UInt64
-    /// Of a list's elements or a map's values.
+    /// The bounds of a list's elements or a map's values.
     package let element: CELBounds?
-    /// Of a map's keys.
+    /// The bounds of a map's keys.
     package let key: CELBounds?
-    /// Of a record's fields, by their names in expressions.
+    /// The bounds of a record's fields, by their names in expressions.
     package let fields: [String: CELBounds]
 
     package init(

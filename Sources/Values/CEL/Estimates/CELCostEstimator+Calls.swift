@@ -3,11 +3,11 @@ internal import Core
 extension CELCostEstimator {
     private static let tenth = 0.1
     private static let quarter = 0.25
-    /// Of the names of formats, and of the longest regular expression that checks one.
+    /// The maximum size of a format's name and, below, of the regular expression that checks a format.
     private static let formatSizeMax: UInt64 = 64
     private static let formatRegexSizeMax: UInt64 = 128
 
-    /// The size of a value: as the expression tells it, else as its declaration, else by its type.
+    /// Returns a value's size, derived from the expression, else from its declaration, else from its type.
     func size(_ node: Node) -> CELSizeEstimate {
         switch self.checker.bindings.substitute(node.type) {
         case .bool, .int, .uint, .double, .timestamp, .duration: self.declaredSize(node) ?? .exactly(1)
@@ -30,7 +30,7 @@ extension CELCostEstimator {
         return Node(cost: cost, type: type, size: own.size)
     }
 
-    /// Kubernetes' estimates of its libraries know the size of what has one; where it is not known, anything is.
+    /// Returns a value's size as Kubernetes' library estimates see it: the declared size, or else unbounded.
     private func librarySize(_ node: Node) -> CELSizeEstimate { self.declaredSize(node) ?? .unknown }
 
     private func functionCost(_ name: String, _ arguments: [Node]) -> (cost: UInt64, size: CELSizeEstimate?) {
@@ -39,7 +39,7 @@ extension CELCostEstimator {
         let (left, right) = (self.size(first), self.size(last))
         switch name {
         case "_==_", "_!=_":
-            // Kubernetes' estimates know what values of its own types are compared by, but for `==` only.
+            // Kubernetes has special estimates for comparing its own types, but only for `==`.
             if name == "_==_", types.first == types.last, case .opaque(let type) = types.first {
                 return (Self.comparison(type, last), nil)
             }
@@ -77,7 +77,7 @@ extension CELCostEstimator {
         CELSizeEstimate(min: 0, max: min(left.max, right.max)).cost(Self.tenth)
     }
 
-    /// Two values of a library's type are compared at once, but for formats, which are names, and URLs.
+    /// Returns the cost of comparing two values of a library type: 1, except for named formats and URLs.
     private static func comparison(_ type: String, _ last: Node) -> UInt64 {
         switch type {
         case "kubernetes.NamedFormat": CELSizeEstimate.exactly(Self.formatSizeMax).cost(Self.tenth)
@@ -114,7 +114,7 @@ extension CELCostEstimator {
             let joined = self.joined(target, arguments)
             return (joined.cost(Self.tenth), joined)
         case "containsIP", "containsCIDR":
-            // The bytes of two addresses of sixteen each; of a network those of a mask, too.
+            // The cost of comparing two 16-byte addresses, and for a network its mask too.
             let compared: UInt64 = name == "containsIP" ? 4 : 7
             let isText = arguments.first.map { self.checker.bindings.substitute($0.type) == .string } ?? false
             return (isText ? compared.plus(argument.cost(Self.tenth)) : compared, nil)
@@ -153,7 +153,7 @@ extension CELCostEstimator {
         }
         var times = CELSizeEstimate.exactly(0)
         var kept = CELSizeEstimate.exactly(0)
-        // An empty text is replaced around every character.
+        // An empty string matches before and after every character.
         if old.min == 0 {
             (times.max, kept.max) = (size.max.plus(1), size.max)
         } else if new.max <= old.min {
@@ -171,7 +171,7 @@ extension CELCostEstimator {
         return times * new + kept
     }
 
-    /// At worst each character is a piece, unless the expression says how many there may be.
+    /// Estimates the number of pieces of a split: one per character at worst, unless the call has a literal limit.
     private static func pieces(_ size: CELSizeEstimate, _ arguments: [Node]) -> CELSizeEstimate {
         guard arguments.count > 1, case .int(let limit) = arguments[1].literal else {
             return CELSizeEstimate(min: 0, max: size.max)

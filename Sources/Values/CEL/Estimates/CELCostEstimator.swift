@@ -1,14 +1,14 @@
 internal import Core
 
-/// Finds what an expression may cost at most, from the sizes that its variables may have (cel-go's `checker/cost.go`
-/// as Kubernetes 1.32 has it). Kubernetes refuses rules by this number, so it is the same, odd as it is in places.
+/// Estimates an expression's worst-case cost from the size bounds of its variables (cel-go's `checker/cost.go` as in
+/// Kubernetes 1.32). Kubernetes rejects rules based on this number, so it matches exactly, quirks included.
 struct CELCostEstimator {
     /// A value's origin within the variable declarations.
     enum Place {
-        /// From none.
+        /// The value does not come from a variable.
         case nowhere
         case at(CELBounds)
-        /// From one that the declarations do not know.
+        /// The value comes from a variable, but from a part that the declarations do not describe.
         case lost
     }
 
@@ -16,7 +16,7 @@ struct CELCostEstimator {
         var cost: UInt64
         var type: CELType
         var place = Place.nowhere
-        /// As the expression itself tells it.
+        /// The size, if the expression itself determines it.
         var size: CELSizeEstimate?
         var literal: CELValue?
     }
@@ -82,7 +82,7 @@ struct CELCostEstimator {
         return Node(cost: 1, type: self.checker.environment.variables[name] ?? .dyn, place: .at(self.root))
     }
 
-    /// A step from a value that comes from nowhere is taken for the first one, which names the variable.
+    /// Follows one step of a path. A step from `.nowhere` counts as the first one, which names the variable.
     private func step(from place: Place, _ next: (CELBounds) -> CELBounds?) -> Place {
         switch place {
         case .nowhere: .at(self.root)

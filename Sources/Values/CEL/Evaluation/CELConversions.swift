@@ -65,7 +65,7 @@ enum CELConversions {
             guard let whole = Int64(exactly: value) else { throw .integerOverflow }
             return whole
         case .double(let value):
-            // The ends are excluded: a double cannot tell them from what lies beyond.
+            // The limits are excluded, because a double cannot distinguish them from values that are out of range.
             guard value > -0x1p63, value < 0x1p63 else { throw .integerOverflow }
             return Int64(value)
         case .string(let text):

@@ -3,7 +3,7 @@ enum CELCosts {
     /// The work that a call may do before it has a hidden cost, so that ordinary calls cost what they do in cel-go.
     private static let freeSteps: UInt64 = 1_000
 
-    /// A tenth of a size for each time it is walked over, rounded up: what walking over a text costs.
+    /// Returns the cost of traversing a string `times` times: a tenth of its size for each time, rounded up.
     static func tenths(_ size: UInt64, times: UInt64 = 1) -> UInt64 { (size * times + 9) / 10 }
 
     static func cost(of name: String, isMethod: Bool, _ arguments: [CELValue]) -> UInt64 {
@@ -36,7 +36,7 @@ enum CELCosts {
             "quantity", "isQuantity", "strings.quote", "format":
             return Self.tenths(first)
         case "replace", "split", "ip.isCanonical": return Self.tenths(first, times: 2)
-        // It is paid for by what it makes.
+        // `join` is charged afterwards, by the size of its result.
         case "join": return 0
         case "sets.contains", "sets.intersects": return 1 + first * last
         case "sets.equivalent": return 1 + 2 * first * last
@@ -44,7 +44,7 @@ enum CELCosts {
         }
     }
 
-    /// Between texts and bytes a conversion walks over all of them.
+    /// Returns the cost of a conversion. One between a string and bytes traverses the whole value.
     private static func conversion(_ name: String, value: CELValue, size: UInt64) -> UInt64 {
         switch value {
         case .bytes where name == "string", .string where name == "bytes": Self.tenths(size)
@@ -80,7 +80,7 @@ enum CELCosts {
                 walked = UInt64(left.count + right.count)
             }
         case "format":
-            // Each number may take many digits to be told.
+            // Formatting a number may produce many digits.
             walked = sizes().reduce(0, +) + UInt64(arguments.last?.size ?? 0) * 100
         case "replace":
             walked = (UInt64(arguments[0].size) + 1) * UInt64(arguments.count > 2 ? arguments[2].size : 0)

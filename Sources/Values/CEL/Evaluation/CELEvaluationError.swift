@@ -12,10 +12,10 @@ package enum CELEvaluationError: Error, Equatable, CustomStringConvertible {
     case durationOverflow
     /// A function's error message about its arguments.
     case message(String)
-    /// More was spent than the budget allows; no operator hides this one.
+    /// The cost limit was exceeded. No operator suppresses this error.
     case costLimitExceeded
-    /// Something was asked for that is to be fetched first, whereupon the evaluation is to be repeated; no operator
-    /// hides this one.
+    /// The expression needs data that the caller must fetch before it evaluates again. No operator suppresses this
+    /// error.
     case suspended
 
     package var description: String {

@@ -57,7 +57,7 @@ extension CELEvaluator {
 }
 
 extension CELKey {
-    /// The key as a signed number, which a list's index may be.
+    /// The key as a signed integer, for use as a list index; nil if it is not such a number.
     fileprivate var wholeNumber: CELKey? {
         switch self {
         case .int: self

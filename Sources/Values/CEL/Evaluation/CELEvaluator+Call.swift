@@ -1,5 +1,5 @@
 extension CELEvaluator {
-    /// A function's call: its arguments, what it costs by their sizes, and its value.
+    /// Evaluates a call: evaluates the arguments, charges the cost for their sizes, and returns the result.
     mutating func call(
         _ name: String,
         on target: CELExpression?,
@@ -26,7 +26,7 @@ extension CELEvaluator {
         if ["matches", "find", "findAll"].contains(name) {
             var matching = CELMatching(regexes: self.program.regexes)
             let value = try matching.call(name, arguments)
-            // A short pattern with counted repetitions is a long program.
+            // A short pattern with counted repetitions can compile to a long program.
             try self.spend(CELCosts.hiddenCost(ofSteps: UInt64(matching.steps / 10)))
             return value
         }
@@ -52,7 +52,7 @@ extension CELEvaluator {
 
 /// Functions that take a regular expression.
 private struct CELMatching {
-    /// Those of the program's literals.
+    /// The precompiled regular expressions for the program's literal patterns.
     let regexes: [String: LinearRegex]
     /// The steps that the search took.
     var steps = 0

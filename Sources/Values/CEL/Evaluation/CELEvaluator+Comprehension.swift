@@ -2,8 +2,8 @@ extension CELEvaluator {
     /// The variables of each round. They are made on demand, since a macro that stops early pays only for its rounds.
     private typealias Rounds = LazyMapSequence<Range<Int>, [CELValue]>
 
-    /// The macros. What a round costs beside its predicate is what cel-go's expansion into a fold costs: the
-    /// loop's condition, the accumulator's reads and the step's calls.
+    /// Evaluates a macro. Besides its predicate, each iteration costs the same as in cel-go's expansion into a fold:
+    /// the loop condition, the reads of the accumulator and the calls of the step.
     mutating func comprehend(_ comprehension: CELComprehension) throws(CELEvaluationError) -> CELValue {
         let rounds = try Self.rounds(comprehension.variables, over: try self.evaluate(comprehension.range))
         switch comprehension.macro {
@@ -43,7 +43,7 @@ extension CELEvaluator {
             try self.spend(roundCost)
             do throws(CELEvaluationError) {
                 if try self.holds(comprehension, round) == decisive {
-                    // Before another element the condition ends the loop; then the result is read.
+                    // cel-go checks the loop condition before the next element, if any, and then reads the result.
                     try self.spend(index == rounds.count - 1 ? 1 : roundCost)
                     return .bool(decisive)
                 }

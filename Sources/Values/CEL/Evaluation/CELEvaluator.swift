@@ -63,7 +63,7 @@ struct CELEvaluator {
         return value
     }
 
-    /// Evaluates with variables bound, which hide those of the same names for that long.
+    /// Evaluates with extra variables, which shadow those of the same names during the call.
     mutating func evaluate(
         _ expression: CELExpression,
         binding bound: [String: CELValue]
@@ -83,7 +83,7 @@ struct CELEvaluator {
         return .type(name)
     }
 
-    /// `&&` and `||`: one operand that decides outweighs an error of another, whatever their order.
+    /// Evaluates `&&` or `||`. An operand that decides the result overrides an error in another, in any order.
     private mutating func junction(
         _ parts: [CELExpression],
         decisive: Bool

@@ -1,7 +1,7 @@
-/// A floating-point number with a given number of digits, which are those of its exact value, rounded to even.
+/// Formats a floating-point number with a given precision, from its exact value, rounding half to even.
 package enum CELDecimalText {
     package static func text(_ number: Double, _ precision: Int, isScientific: Bool) -> String {
-        // Every double is a whole number of 2^-1074; its digits are those of whole × 5^k at 10^-k.
+        // Every double is a multiple of 2^-1074, so its exact digits are those of an integer × 5^k, scaled by 10^-k.
         var (digits, point) = Self.digits(number.magnitude, isFixed: !isScientific)
         while digits.count > 1, digits[0] == 0 {
             digits.removeFirst()
@@ -50,7 +50,7 @@ package enum CELDecimalText {
         return Self.layout(digits, point: point, precision: precision, number: number, exponent: nil)
     }
 
-    /// Digits with the point behind the first so many of them.
+    /// Formats digits with the decimal point after the first `point` of them.
     private static func layout(
         _ digits: [Int],
         point: Int,
@@ -70,7 +70,7 @@ package enum CELDecimalText {
     /// All decimal digits of a number and how many stand before the point.
     private static func digits(_ number: Double, isFixed: Bool) -> (digits: [Int], point: Int) {
         guard number > 0 else { return ([0], 1) }
-        // So small a number has no digit among the hundred that may be shown.
+        // Such a small number has only zeros in the 100 decimal places that can be shown.
         if isFixed, number < 1e-102 { return ([0], 1) }
         let shift = Int(number.exponent) - 52
         let significand = number.isNormal ? number.significandBitPattern | 1 << 52 : number.significandBitPattern
@@ -91,7 +91,7 @@ package enum CELDecimalText {
         if carry > 0 { digits.insert(carry, at: 0) }
     }
 
-    /// The first so many digits, rounded by those behind them; one more when a carry made it.
+    /// Rounds to the first `count` digits, half to even. A carry can add one more digit.
     private static func rounded(_ digits: [Int], to count: Int) -> [Int] {
         guard count < digits.count, count >= 0 else { return digits }
         var kept = Array(digits.prefix(count))

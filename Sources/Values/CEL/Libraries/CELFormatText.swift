@@ -2,7 +2,7 @@ internal import Core
 
 /// cel-go's `format` and `strings.quote`.
 enum CELFormatText {
-    /// Replaces the clauses of a text: `%s`, `%d`, `%f`, `%e`, `%b`, `%x`, `%X`, `%o`, with a precision in some.
+    /// Formats a string with the clauses `%s`, `%d`, `%f`, `%e`, `%b`, `%x`, `%X` and `%o`; some take a precision.
     static func format(_ text: String, _ arguments: [CELValue]) throws(CELEvaluationError) -> String {
         guard arguments.count == 1, case .list(let values) = arguments[0] else { throw .noSuchOverload }
         let scalars = Array(text.unicodeScalars)
@@ -116,13 +116,13 @@ enum CELFormatText {
         }
     }
 
-    /// A number with so many digits behind the point.
+    /// Formats a number with `precision` digits after the decimal point.
     private static func decimal(_ number: Double, _ precision: Int, isScientific: Bool) -> String {
         guard number.isFinite else { return number.isNaN ? "NaN" : number < 0 ? "-Infinity" : "Infinity" }
         return CELDecimalText.text(number, precision, isScientific: isScientific)
     }
 
-    /// A text as a literal of the language.
+    /// Quotes a string as a CEL literal.
     static func quote(_ text: String) -> String {
         let escapes: [Unicode.Scalar: String] = [
             "\u{07}": "\\a", "\u{08}": "\\b", "\u{0C}": "\\f", "\n": "\\n", "\r": "\\r", "\t": "\\t", "\u{0B}": "\\v",

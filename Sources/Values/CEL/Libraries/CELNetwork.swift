@@ -1,6 +1,6 @@
 internal import Core
 
-/// A range of addresses with the address it was written with: what `cidr(x)` gives.
+/// A CIDR that keeps the address it was written with: the result of `cidr(x)`.
 struct CELNetwork: CELObject, Equatable {
     static let typeName = "net.CIDR"
 
@@ -10,7 +10,7 @@ struct CELNetwork: CELObject, Equatable {
         self.range = range
     }
 
-    /// Nil when the text is no address with a length.
+    /// Parses a CIDR; nil if it is invalid or has an IPv4-mapped address.
     init?(_ text: String) {
         guard let range = CIDR(strict: text), !range.address.isMapped else { return nil }
         self.range = range

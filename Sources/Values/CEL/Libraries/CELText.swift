@@ -1,4 +1,4 @@
-/// A text's functions, which count in code points: the standard ones and cel-go's string extensions.
+/// The string functions, which count in code points: the standard ones and cel-go's string extensions.
 struct CELText {
     private let scalars: [Unicode.Scalar]
 
@@ -75,7 +75,7 @@ struct CELText {
         return (0...min(end, self.scalars.count - part.count)).last { self.scalars[$0...].starts(with: part) }
     }
 
-    /// A search that an offset bounds; an empty part is found at the offset itself.
+    /// Runs a search that starts at `offset`. An empty substring is found at the offset itself.
     private func index(
         of part: [Unicode.Scalar],
         offset: Int,
@@ -95,8 +95,8 @@ struct CELText {
         return Self.value(self.scalars[start..<end])
     }
 
-    /// The places where a part stands, without overlaps, at most so many (all when negative). An empty part
-    /// stands before every code point and at the end.
+    /// Returns the positions of up to `limit` non-overlapping occurrences (all if `limit` is negative). An empty
+    /// substring occurs before every code point and at the end.
     private func places(of part: [Unicode.Scalar], limit: Int) -> [Int] {
         var places: [Int] = []
         var start = 0
@@ -120,7 +120,7 @@ struct CELText {
 
     private func split(_ separator: [Unicode.Scalar], limit: Int) -> CELValue {
         if limit == 0 { return .list([]) }
-        // An empty separator parts the code points; it neither leads nor ends the text.
+        // An empty separator splits between code points, but not at the start or the end of the string.
         var places = self.places(of: separator, limit: -1)
         if separator.isEmpty { places = places.filter { 0 < $0 && $0 < self.scalars.count } }
         if limit > 0 { places = Array(places.prefix(limit - 1)) }

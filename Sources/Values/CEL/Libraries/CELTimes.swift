@@ -1,6 +1,6 @@
 internal import Core
 
-/// The parts of times.
+/// The CEL functions that return the components of times.
 enum CELTimes {
     static func call(
         _ name: String,

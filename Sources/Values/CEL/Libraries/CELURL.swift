@@ -13,12 +13,12 @@ package struct CELURL: CELObject {
 
     private let source: String
     private let scheme: String
-    /// With the port.
+    /// The host, including the port.
     private let host: String
     private let path: String
     private let query: String
 
-    /// - Throws: what is wrong; a URL must be absolute, or a path from the root.
+    /// - Throws: `Fault` unless the text is an absolute URL or an absolute path.
     package init(_ text: String) throws(Fault) {
         guard text.utf8.allSatisfy({ $0 >= 0x20 && $0 != 0x7F }) else {
             throw Fault(text, "net/url: invalid control character in URL")

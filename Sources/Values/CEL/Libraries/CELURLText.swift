@@ -2,7 +2,7 @@ internal import Core
 
 /// The encodings within a URL.
 enum CELURLText {
-    /// The path with what may not stand in one escaped.
+    /// Percent-encodes the bytes that are not allowed in a path.
     static func escapedPath(_ path: String) -> String {
         var text = ""
         for byte in path.utf8 {

@@ -30,8 +30,8 @@ package struct LinearRegex: Sendable {
         return search.stepsLeft < 0 ? nil : found
     }
 
-    /// The matches from left to right that do not overlap, at most so many (negative: all); nil when that takes too
-    /// long to tell.
+    /// Returns up to `limit` non-overlapping matches from left to right (all if `limit` is negative); nil if the step
+    /// limit is exceeded.
     package func all(in text: String, limit: Int) -> [String]? {
         var steps = 0
         return self.all(in: text, limit: limit, steps: &steps)
@@ -47,7 +47,7 @@ package struct LinearRegex: Sendable {
         while position <= scalars.count, limit < 0 || matches.count < limit,
             let match = search.first(from: position, isAnyEnough: false)
         {
-            // An empty match right behind another is none.
+            // An empty match directly after another match does not count.
             if !(match.isEmpty && match.lowerBound == previousEnd) {
                 var part = String.UnicodeScalarView()
                 part.append(contentsOf: scalars[match])

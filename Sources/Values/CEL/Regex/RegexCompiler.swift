@@ -1,11 +1,11 @@
 /// Makes a program of a parsed expression (K. Thompson's construction).
 struct RegexCompiler {
-    /// An expression whose counted repetitions make more steps than this is refused.
+    /// The maximum number of instructions, after counted repetitions are expanded.
     private static let programMax = 20_000
 
     private(set) var program: [RegexInstruction] = []
 
-    /// Nil when the program would be too large.
+    /// Compiles a parsed expression; nil if the program would be too large.
     static func compile(_ node: RegexNode) -> [RegexInstruction]? {
         var compiler = RegexCompiler()
         guard compiler.emit(node) else { return nil }

@@ -1,8 +1,8 @@
-/// A step of a compiled expression; numbers are places in the program.
+/// An instruction of a compiled regular expression. The numbers are indexes into the program.
 enum RegexInstruction: Sendable {
     case set(RegexSet)
     case assertion(RegexAssertion)
-    /// Goes on at both places; what comes of the first is preferred.
+    /// Continues at both instructions; a match through the first has priority.
     case fork(Int, Int)
     case jump(Int)
     case match

@@ -5,6 +5,6 @@ indirect enum RegexNode: Sendable {
     case assertion(RegexAssertion)
     case sequence([RegexNode])
     case choice([RegexNode])
-    /// As often as from `least` to `most` times (nil: any number), rather more often when it is greedy.
+    /// A repetition of `least` to `most` times (nil: unbounded). A greedy one prefers more repeats.
     case repetition(RegexNode, least: Int, most: Int?, isGreedy: Bool)
 }

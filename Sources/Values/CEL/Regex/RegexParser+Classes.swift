@@ -1,5 +1,5 @@
 extension RegexParser {
-    /// A class in brackets.
+    /// Parses a character class in brackets.
     mutating func bracket() throws(RegexSyntaxError) -> RegexSet {
         let start = self.position
         self.position += 1
@@ -32,7 +32,7 @@ extension RegexParser {
         return set
     }
 
-    /// A class that is written as one: `\d`, `\pL`, `[:alpha:]`; nil where none stands.
+    /// Parses a named class such as `\d`, `\pL` or `[:alpha:]`; nil if none follows.
     private mutating func namedClass() throws(RegexSyntaxError) -> RegexSet? {
         if self.starts(with: "[:") {
             let start = self.position
@@ -62,7 +62,7 @@ extension RegexParser {
         "xdigit": [0x30...0x39, 0x41...0x46, 0x61...0x66],
     ]
 
-    /// A code point within brackets.
+    /// Parses one code point within brackets.
     private mutating func member(_ start: Int) throws(RegexSyntaxError) -> Unicode.Scalar {
         guard let scalar = self.peek() else {
             throw RegexSyntaxError(code: .missingBracket, part: self.text(start))
@@ -90,7 +90,7 @@ extension RegexParser {
         return .set(self.folded(RegexSet(try self.escapedScalar())))
     }
 
-    /// `\d`, `\pL` and their like; nil where none stands.
+    /// Parses a class escape such as `\d` or `\pL`; nil if none follows.
     private mutating func escapedClass() throws(RegexSyntaxError) -> RegexSet? {
         guard let letter = self.peek(1) else { return nil }
         let sets: [Unicode.Scalar: RegexSet] = ["d": .digits, "w": .words, "s": .spaces]
@@ -127,7 +127,7 @@ extension RegexParser {
         "a": "\u{07}", "f": "\u{0C}", "n": "\n", "r": "\r", "t": "\t", "v": "\u{0B}",
     ]
 
-    /// A code point behind a backslash.
+    /// Parses a backslash escape that stands for one code point.
     private mutating func escapedScalar() throws(RegexSyntaxError) -> Unicode.Scalar {
         let start = self.position
         self.position += 1

@@ -28,7 +28,7 @@ extension RegexParser {
         }
     }
 
-    /// Reads flags behind `(?`. Returns whether that was all of the group.
+    /// Parses the flags after `(?`. Returns true if the group ends after them.
     private mutating func flagGroup(_ start: Int) throws(RegexSyntaxError) -> Bool {
         var value = true
         while let scalar = self.peek() {

@@ -77,7 +77,7 @@ struct RegexParser {
         }
     }
 
-    /// `*`, `+`, `?` or counts in braces; nil where none stands.
+    /// Parses `*`, `+`, `?` or counts in braces; nil if none follows.
     private mutating func repetition() throws(RegexSyntaxError) -> (least: Int, most: Int?)? {
         if self.take("*") { return (0, nil) }
         if self.take("+") { return (1, nil) }
@@ -90,7 +90,7 @@ struct RegexParser {
         if self.take(",") { most = self.number() }
         let isOpen = self.source[self.position - 1] == ","
         guard let least, most != nil || isOpen, self.take("}") else {
-            // Other braces stand for themselves.
+            // Any other brace is a literal character.
             self.position = start
             return nil
         }

@@ -1,4 +1,4 @@
-/// Walks through a text with all ways of matching at once, in the order of their preference (R. Pike's machine).
+/// Matches a text by running all threads of a program in lockstep, in priority order (R. Pike's virtual machine).
 struct RegexSearch {
     private struct Thread {
         var place: Int
@@ -7,9 +7,9 @@ struct RegexSearch {
 
     private let program: [RegexInstruction]
     private let text: [Unicode.Scalar]
-    /// Negative once the search was given up.
+    /// The remaining step budget; negative once the search has been abandoned.
     private(set) var stepsLeft: Int
-    /// The position at which a place was last reached.
+    /// For each instruction, the text position at which it was last reached.
     private var reached: [Int]
     private var pending: [Int] = []
 
@@ -20,8 +20,8 @@ struct RegexSearch {
         self.reached = Array(repeating: -1, count: program.count)
     }
 
-    /// The leftmost match from a position on, the preferred one of those that begin there.
-    /// - Parameter isAnyEnough: that there is a match is all that is asked.
+    /// Returns the leftmost match at or after `start`; of several that begin there, the one with the highest priority.
+    /// - Parameter isAnyEnough: true if the caller only needs to know that there is a match.
     mutating func first(from start: Int, isAnyEnough: Bool) -> Range<Int>? {
         for place in self.reached.indices { self.reached[place] = -1 }
         self.stepsLeft -= self.reached.count
@@ -43,7 +43,7 @@ struct RegexSearch {
                 case .match:
                     match = thread.start..<position
                     if isAnyEnough { return match }
-                    // What is preferred less is given up.
+                    // Threads of lower priority are dropped.
                     break step
                 default: break
                 }
@@ -55,7 +55,7 @@ struct RegexSearch {
         return nil
     }
 
-    /// Follows what takes no code point from a place on, and notes where it leads.
+    /// Follows the instructions from `place` that consume no input, and adds a thread for each place that they reach.
     private mutating func enter(_ place: Int, position: Int, start: Int, into threads: inout [Thread]) {
         self.pending.append(place)
         while let place = self.pending.popLast() {

@@ -1,6 +1,6 @@
-/// Some code points: what a character class of an expression takes.
+/// The set of code points that a character class matches.
 struct RegexSet: Sendable {
-    /// A class that only Unicode's tables can tell.
+    /// A class that is defined by Unicode's tables.
     struct Class: Sendable {
         var category: String
         var isNegated: Bool
@@ -15,7 +15,7 @@ struct RegexSet: Sendable {
     var isNegated = false
 
     private static let last: UInt32 = 0x10FFFF
-    /// A range longer than this has its cases looked up in ASCII only.
+    /// The maximum size of a range that is fully case-folded; in a larger one only ASCII is folded.
     static let foldedRangeMax = 2_048
 
     static let all = RegexSet(ranges: [0...Self.last])

@@ -1,6 +1,6 @@
 /// A CEL compilation error, listing all issues in the expression.
 package struct CELCompileError: Error, Equatable, CustomStringConvertible {
-    /// In the order of their places; never empty.
+    /// The issues in source order; never empty.
     package var issues: [CELSyntaxError]
 
     /// The form in which cel-go, and so Kubernetes, shows them.

@@ -24,9 +24,9 @@ struct CELComprehension: Sendable {
 
     var macro: Macro
     var range: CELExpression
-    /// The element's name, or the names of its index or key and of itself.
+    /// The iteration variables: the element, or its index or key followed by the element.
     var variables: [String]
-    /// The predicate; of a transformation the optional one of its longer form.
+    /// The predicate. For a transforming macro, it is the optional filter of the longer form.
     var predicate: CELExpression?
     /// The transform expression applied to each element.
     var transform: CELExpression?

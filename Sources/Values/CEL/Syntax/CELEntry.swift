@@ -1,8 +1,8 @@
 /// An element of a list literal, or an entry of a map literal.
 struct CELEntry: Sendable {
-    /// Nil in a list.
+    /// The key of a map entry; nil in a list.
     var key: CELExpression?
     var value: CELExpression
-    /// Behind a question mark: taken only where the optional value holds one.
+    /// True if the entry is marked with `?`, so that it is included only if its optional has a value.
     var isOptional: Bool
 }

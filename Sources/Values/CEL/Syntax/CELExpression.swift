@@ -11,9 +11,9 @@ struct CELExpression: Sendable {
         case index(CELExpression, CELExpression, isOptional: Bool)
         /// A function or an operator, by cel-go's name; `target` is what stands before the dot.
         case call(String, target: CELExpression?, [CELExpression])
-        /// Operands with `&&` between them, and where each operator stands.
+        /// Operands joined by `&&`, and the source offset of each operator.
         case all([CELExpression], operators: [Int])
-        /// The same with `||`.
+        /// Operands joined by `||`, and the source offset of each operator.
         case any([CELExpression], operators: [Int])
         case conditional(CELExpression, CELExpression, CELExpression)
         case list([CELEntry])

@@ -85,7 +85,7 @@ struct CELLexer {
             return .uint(value)
         }
         if let value = Int64(digits, radix: radix) { return .int(value) }
-        // The smallest integer has no positive twin: the parser takes it only behind a minus.
+        // The magnitude of `Int64.min` does not fit into an `Int64`, so the parser accepts it only after a minus.
         if UInt64(digits, radix: radix) == Int64.min.magnitude { return .int(.min) }
         throw self.error("invalid int literal", at: start)
     }
@@ -129,7 +129,7 @@ struct CELLexer {
         throw self.error("Syntax error: token recognition error at: '\(quote)'", at: start)
     }
 
-    /// The source from a place up to where the lexer stands.
+    /// Returns the source text from `start` up to the current position.
     func text(from start: Int) -> String {
         String(String.UnicodeScalarView(self.source[min(start, self.position)..<self.position]))
     }

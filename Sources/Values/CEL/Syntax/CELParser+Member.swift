@@ -4,7 +4,7 @@ extension CELParser {
         "namespace", "return", "var", "void", "while",
     ]
 
-    /// A primary expression and the selections, calls and indices behind it.
+    /// Parses a primary expression and the selections, calls and indices that follow it.
     mutating func member(isNegative: Bool = false) throws(CELSyntaxError) -> CELExpression {
         var operand = try self.primary(isNegative: isNegative)
         while true {
@@ -119,7 +119,7 @@ extension CELParser {
         return try self.node(.call(name, target: target, arguments), at: start, parts: [target] + arguments)
     }
 
-    /// A macro's expansion; nil where the call is none.
+    /// Returns a macro's expansion; nil if the call is not a macro.
     private func macro(
         _ name: String,
         of target: CELExpression,
@@ -164,7 +164,7 @@ extension CELParser {
 }
 
 extension CELValue {
-    /// A number literal behind a minus; nil for those that a minus does not belong to.
+    /// The negated value of a number literal; nil if a minus cannot be part of the literal.
     var negativeLiteral: CELValue? {
         switch self {
         case .int(let value): .int(0 &- value)

@@ -9,7 +9,7 @@ struct CELParser {
     var offset = 0
     private var depth = 0
 
-    /// - Parameter declarations: tell the names of functions with a dot in them from methods of variables.
+    /// - Parameter declarations: used to distinguish qualified function names from method calls on variables.
     init(_ source: [Unicode.Scalar], _ declarations: CELDeclarations) {
         self.lexer = CELLexer(source)
         self.declarations = declarations

@@ -23,7 +23,7 @@ struct CELQuotedText {
         "'": "'", "\"": "\"", "`": "`", "?": "?",
     ]
 
-    /// Appends what an escape stands for. Returns how many code points it took, or nil when it is none.
+    /// Appends the value of an escape sequence. Returns the number of code points consumed; nil if it is invalid.
     mutating func escape(_ rest: ArraySlice<Unicode.Scalar>) -> Int? {
         guard let first = rest.first else { return nil }
         if let letter = Self.letters[first] {
@@ -45,7 +45,7 @@ struct CELQuotedText {
             let number = UInt32(String(String.UnicodeScalarView(part)), radix: radix)
         else { return nil }
         if self.isBytes {
-            // A byte string knows no code points by number.
+            // Unicode escapes are not allowed in a bytes literal.
             guard isByte, let byte = UInt8(exactly: number) else { return nil }
             self.bytes.append(byte)
         } else {

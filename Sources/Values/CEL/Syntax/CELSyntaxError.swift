@@ -1,4 +1,4 @@
-/// One thing that is wrong with an expression, and where.
+/// One error in an expression, with its position.
 package struct CELSyntaxError: Error, Equatable, CustomStringConvertible {
     /// The error message.
     package var message: String
@@ -8,7 +8,7 @@ package struct CELSyntaxError: Error, Equatable, CustomStringConvertible {
     /// The line's text, shown below the message as cel-go does.
     package var source: String
 
-    /// The form in which Kubernetes repeats a compiler's complaint.
+    /// The error in the format in which Kubernetes reports compiler errors.
     package var description: String {
         let pointer = String(repeating: ".", count: self.column - 1) + "^"
         return "ERROR: <input>:\(self.line):\(self.column): \(self.message)\n | \(self.source)\n | \(pointer)"

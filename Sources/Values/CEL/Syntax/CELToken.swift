@@ -1,4 +1,4 @@
-/// A word of the language.
+/// A token of a CEL expression.
 enum CELToken: Equatable {
     case literal(CELValue)
     case name(String)

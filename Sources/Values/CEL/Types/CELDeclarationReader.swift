@@ -1,4 +1,4 @@
-/// Reads a line of `CELDeclarations`. The text is part of the program, so that a fault in it is the program's.
+/// Parses one line of `CELDeclarations`. The text is part of the program, so a mistake in it is a programming error.
 struct CELDeclarationReader {
     private var rest: Substring
 

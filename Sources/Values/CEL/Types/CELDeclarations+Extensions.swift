@@ -1,5 +1,5 @@
 extension CELDeclarations {
-    /// cel-go's extensions for texts (version 2) and sets, and Kubernetes' libraries for lists, regular expressions.
+    /// cel-go's string (version 2) and set extensions, and Kubernetes' list and regular expression libraries.
     static let extensions = """
         .charAt(string, int) string
         .indexOf(string, string) int | (string, string, int) int

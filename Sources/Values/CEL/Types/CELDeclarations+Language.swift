@@ -60,7 +60,7 @@ extension CELDeclarations {
         \(Self.comparisons)
         """
 
-    /// `<` and its like, over every two types that have an order.
+    /// The overloads of `<`, `<=`, `>` and `>=` for every pair of comparable types.
     private static let comparisons: String = {
         let numbers = ["int", "uint", "double"]
         var pairs = ["bool", "string", "bytes", "timestamp", "duration"].map { "(\($0), \($0)) bool" }

@@ -2,9 +2,9 @@
 struct CELDeclarations: Sendable {
     private(set) var functions: [String: [CELOverload]] = [:]
 
-    /// Adds declarations from their text. A line is `name(types) result`, with a dot before the name of a method,
-    /// whose target is then the first type; several results and lists of types stand between bars. A type in capital
-    /// letters is a parameter.
+    /// Adds declarations from text. Each line is `name(types) result`, with further overloads separated by `|`. A
+    /// method has a dot before its name, and its target is the first type. A type in capital letters is a type
+    /// parameter.
     mutating func add(_ text: String) {
         for line in text.split(separator: "\n") {
             var reader = CELDeclarationReader(line)

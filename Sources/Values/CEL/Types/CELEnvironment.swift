@@ -1,11 +1,11 @@
 /// The CEL environment: the typed variables and the functions available to an expression.
 package struct CELEnvironment: Sendable {
-    /// By name.
+    /// The types of the variables, by name.
     package var variables: [String: CELType]
     private(set) var declarations: CELDeclarations
     private(set) var functions: [String: CELLibrary.Function]
 
-    /// The language with cel-go's and Kubernetes' libraries, and those that are given.
+    /// Creates an environment with the standard language, cel-go's and Kubernetes' libraries, and `libraries`.
     package init(variables: [String: CELType] = [:], libraries: [CELLibrary] = []) {
         self.variables = variables
         self.declarations = .standard
@@ -16,7 +16,7 @@ package struct CELEnvironment: Sendable {
         }
     }
 
-    /// The same functions with other variables beside those that there are.
+    /// Returns this environment with additional variables.
     package func adding(_ variables: [String: CELType]) -> CELEnvironment {
         var environment = self
         environment.variables.merge(variables) { $1 }

@@ -1,11 +1,11 @@
-/// Functions that an environment adds to the language: their declarations, and what those without a target do.
-/// Methods are the business of the values that have them.
+/// Functions that an environment adds to the language: their declarations, and the implementations of those without a
+/// target. Methods are implemented by the values that they are called on.
 package struct CELLibrary: Sendable {
     package typealias Function = @Sendable ([CELValue]) throws(CELEvaluationError) -> CELValue
 
-    /// In the form of `CELDeclarations`.
+    /// The declarations, in the text format of `CELDeclarations`.
     package let declarations: String
-    /// By name; each is called with values of the declared types only.
+    /// The implementations by name. Each is called only with values of the declared types.
     package let functions: [String: Function]
 
     package init(declarations: String, functions: [String: Function] = [:]) {

@@ -1,5 +1,5 @@
-/// Finds literals that the functions they are given to would refuse at every evaluation, and keeps the regular
-/// expressions among them ready for use.
+/// Finds literal arguments that would make a call fail at every evaluation, and precompiles literal regular
+/// expressions.
 struct CELLiteralCheck {
     let source: [Unicode.Scalar]
     private(set) var regexes: [String: LinearRegex] = [:]
@@ -39,7 +39,7 @@ struct CELLiteralCheck {
 }
 
 extension CELExpression {
-    /// The nodes right below.
+    /// The direct subexpressions.
     fileprivate var parts: [CELExpression] {
         switch self.kind {
         case .literal, .name: []

@@ -1,6 +1,6 @@
 /// A record's type. Types are the same when their names are.
 package struct CELObjectType: Hashable, Sendable {
-    /// As complaints name it.
+    /// The type's name in error messages.
     package let name: String
     /// A field's type by the field's name; nil when there is no such field.
     package let field: @Sendable (String) -> CELType?

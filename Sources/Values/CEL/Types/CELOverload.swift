@@ -5,7 +5,7 @@ struct CELOverload: Sendable {
     var parameters: [CELType]
     var result: CELType
 
-    /// The overload with its parameters named anew.
+    /// Returns the overload with a suffix added to the names of its type parameters.
     func renamed(_ suffix: String) -> CELOverload {
         CELOverload(
             isMethod: self.isMethod,

@@ -1,6 +1,6 @@
 /// The static type of a CEL expression.
 package indirect enum CELType: Hashable, Sendable {
-    /// Anything; what is done with it is checked when it is done.
+    /// A dynamic type: operations on the value are checked at evaluation.
     case dyn
     /// The type of an expression that already has an error.
     case error
@@ -13,10 +13,10 @@ package indirect enum CELType: Hashable, Sendable {
     case object(CELObjectType)
     /// A library's type.
     case opaque(String)
-    /// Any type, the same wherever the name stands in a declaration.
+    /// A type parameter: any type, but the same one wherever the name occurs in a declaration.
     case parameter(String)
 
-    /// As cel-go's checker names it in its complaints.
+    /// The type's name in the error messages of cel-go's checker.
     var shown: String {
         switch self {
         case .error: "!error!"
@@ -58,6 +58,6 @@ package indirect enum CELType: Hashable, Sendable {
 }
 
 extension CELType: CustomStringConvertible {
-    /// By the names that values have at evaluation.
+    /// The type's name as values report it at evaluation.
     package var description: String { self.text { $0.description } }
 }

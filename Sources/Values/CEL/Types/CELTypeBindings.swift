@@ -1,11 +1,12 @@
 /// The type parameter bindings inferred by the checker so far.
 final class CELTypeBindings {
-    /// The parts of types that one expression may visit. Macros can double the size of a type with a few characters.
+    /// The maximum number of type nodes to visit for one expression. Macros can double the size of a type with a few
+    /// characters.
     private static let stepsMax = 1_000_000
 
     private var steps = 0
     private var types: [String: CELType] = [:]
-    /// The parameters in the order in which they were bound, so that a vain attempt can be undone.
+    /// The parameters in the order in which they were bound, so that a failed attempt can be undone.
     private var order: [String] = []
 
     /// True once the work limit is reached. From then on every type resolves to `error`.
@@ -39,7 +40,7 @@ final class CELTypeBindings {
         case (.map(let key, let value), .map(let otherKey, let otherValue)):
             return self.isAssignable(key, otherKey) && self.isAssignable(value, otherValue)
         case (.type, .type): return true
-        // A library's declarations know a record by its name only.
+        // A library's declarations refer to a record type only by its name.
         case (.object(let record), .opaque(let name)), (.opaque(let name), .object(let record)):
             return record.name == name
         default: return wanted == given
@@ -79,8 +80,8 @@ final class CELTypeBindings {
         return type
     }
 
-    /// The type with its parameters replaced by what they stand for.
-    /// - Parameter isFinal: those that stand for nothing become `dyn`.
+    /// Returns the type with its parameters replaced by their bindings.
+    /// - Parameter isFinal: true to replace unbound parameters with `dyn`.
     func substitute(_ type: CELType, isFinal: Bool = false) -> CELType {
         switch self.resolved(type) {
         case .parameter(let name): isFinal ? .dyn : .parameter(name)

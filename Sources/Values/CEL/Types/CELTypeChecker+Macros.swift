@@ -1,5 +1,5 @@
 extension CELTypeChecker {
-    /// The type that all elements of a literal have; Kubernetes wants them to agree.
+    /// Returns the common type of a literal's elements. Kubernetes requires them to have the same type.
     mutating func join(_ elements: [(expression: CELExpression, isOptional: Bool)]) -> CELType {
         var joined: CELType?
         for (expression, isOptional) in elements {

@@ -1,10 +1,10 @@
-/// Finds what each part of an expression comes to, and what in it cannot be: unknown names, functions that take
-/// other types, fields that a record has not.
+/// Infers the type of each part of an expression and reports errors: unknown names, calls without a matching overload,
+/// and fields that a record does not have.
 struct CELTypeChecker {
     let source: [Unicode.Scalar]
     let environment: CELEnvironment
     private(set) var issues: [(offset: Int, issue: CELSyntaxError)] = []
-    /// The variables of the macros around, the innermost last.
+    /// The variables of the enclosing macros, innermost last.
     private var scopes: [[String: CELType]] = []
     let bindings = CELTypeBindings()
     private var parameterCount = 0
@@ -111,7 +111,7 @@ struct CELTypeChecker {
         return self.resolve(name, types: types, isMethod: target != nil, at: offset)
     }
 
-    /// The result of a call: of the overload that fits, or anything where several do.
+    /// Returns the result type of the matching overload, or `dyn` if several match with different result types.
     mutating func resolve(_ name: String, types: [CELType], isMethod: Bool, at offset: Int) -> CELType {
         guard let overloads = self.environment.declarations.functions[name] else {
             return self.fail("undeclared reference to '\(name)' (in container '')", offset)
@@ -129,7 +129,7 @@ struct CELTypeChecker {
         return self.fail("found no matching overload for '\(name)' applied to '\(signature)'", offset)
     }
 
-    /// cel-go balances a chain of operators into a tree, which shows in the operator that a complaint is about.
+    /// Checks a chain of operators as a balanced tree, as cel-go does, so that errors point at the same operator.
     private mutating func junction(_ name: String, parts: [CELExpression], operators: [Int]) -> CELType {
         let types = parts.map { self.check($0) }
         return self.junction(name, types: types[...], operators: operators[...])
@@ -154,7 +154,7 @@ struct CELTypeChecker {
         return .error
     }
 
-    /// A type that nothing is known of yet.
+    /// Returns a new, unbound type parameter.
     mutating func freshType() -> CELType {
         defer { self.parameterCount += 1 }
         return .parameter("_var\(self.parameterCount)")

@@ -8,7 +8,7 @@ package struct CELDuration: Hashable, Sendable, Comparable {
         self.nanoseconds = nanoseconds
     }
 
-    /// Reads Go's form; nil when the text has another.
+    /// Parses a duration in Go's format; nil if the text is invalid.
     package init?(_ text: String) {
         guard let nanoseconds = try? DurationText.parse(text) else { return nil }
         self.nanoseconds = nanoseconds

@@ -25,7 +25,7 @@ package enum CELKey: Hashable, Sendable {
         }
     }
 
-    /// The key that a value is, a whole double being the integer it equals; nil for a value that cannot be one.
+    /// Converts a value to a key; nil if it cannot be one. A double with a whole value becomes the equal integer.
     init?(_ value: CELValue) {
         switch value {
         case .bool(let value): self = .bool(value)

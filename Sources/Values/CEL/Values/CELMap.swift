@@ -1,4 +1,4 @@
-/// A CEL map: keys keep the order they came in, so that an evaluation repeats.
+/// A CEL map. Its keys keep their insertion order, so that evaluation is deterministic.
 package struct CELMap: Sendable {
     package private(set) var keys: [CELKey] = []
     private var values: [CELKey: CELValue] = [:]
@@ -7,7 +7,7 @@ package struct CELMap: Sendable {
 
     package init() {}
 
-    /// A map with string keys, as every JSON object is. A key said again takes the place of the earlier one.
+    /// Creates a map with string keys, like a JSON object. A repeated key replaces the earlier entry.
     package init(_ entries: [(String, CELValue)]) {
         for (key, value) in entries { self[key: .string(key)] = value }
     }
@@ -25,7 +25,7 @@ package struct CELMap: Sendable {
 }
 
 extension Dictionary {
-    /// Sets or takes away, and says whether the key was there.
+    /// Sets the value, or removes the key if the value is nil. Returns true if the key was present.
     fileprivate mutating func updateOrRemove(_ value: Value?, for key: Key) -> Bool {
         guard let value else { return self.removeValue(forKey: key) != nil }
         return self.updateValue(value, forKey: key) != nil

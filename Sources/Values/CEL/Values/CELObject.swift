@@ -1,4 +1,4 @@
-/// A value whose kind the language itself does not know: an address, a quantity, an authorizer.
+/// A value of a type that a library adds to CEL, such as an address, a quantity or an authorizer.
 package protocol CELObject: Sendable {
     /// The name of the type, as declarations name it.
     var typeName: String { get }
@@ -6,7 +6,7 @@ package protocol CELObject: Sendable {
     var text: String? { get }
     /// The size used for cost accounting.
     var size: Int { get }
-    /// A method's value. Throws `noSuchOverload` for what it has not.
+    /// Calls a method. Throws `noSuchOverload` if the value has no such method.
     func call(_ method: String, _ arguments: [CELValue]) throws(CELEvaluationError) -> CELValue
     /// A field's value; nil when there is none.
     func field(_ name: String) throws(CELEvaluationError) -> CELValue?

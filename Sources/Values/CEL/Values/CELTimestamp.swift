@@ -2,19 +2,19 @@ internal import Core
 
 /// A moment: what `timestamp(x)` gives, from year 1 to 9999 (google.protobuf.Timestamp).
 package struct CELTimestamp: Hashable, Sendable, Comparable {
-    /// Since 1970 began, in UTC.
+    /// The seconds since the Unix epoch.
     package let seconds: Int64
-    /// From 0 to a billion, exclusively.
+    /// The nanoseconds past the whole second, 0 to 999,999,999.
     package let nanoseconds: Int32
 
-    /// Nil outside of the years that there are.
+    /// Creates a timestamp; nil outside the years 1 to 9999, or if `nanoseconds` is out of range.
     package init?(seconds: Int64, nanoseconds: Int32 = 0) {
         guard TimeText.range.contains(seconds), (0..<1_000_000_000).contains(nanoseconds) else { return nil }
         self.seconds = seconds
         self.nanoseconds = nanoseconds
     }
 
-    /// Reads the form of RFC 3339; nil when the text has another.
+    /// Parses an RFC 3339 timestamp; nil if the text is invalid.
     package init?(_ text: String) {
         // CEL takes `t` and `z` as well.
         guard let time = TimeText.decode(text) ?? TimeText.decode(text.uppercased()) else { return nil }
@@ -25,7 +25,7 @@ package struct CELTimestamp: Hashable, Sendable, Comparable {
         (left.seconds, left.nanoseconds) < (right.seconds, right.nanoseconds)
     }
 
-    /// The moment so much later; nil when there is none.
+    /// Returns the timestamp `duration` later; nil if that is out of range.
     func advanced(by duration: CELDuration) -> CELTimestamp? {
         let (quotient, remainder) = duration.nanoseconds.quotientAndRemainder(dividingBy: 1_000_000_000)
         var (seconds, nanoseconds) = (self.seconds + quotient, Int64(self.nanoseconds) + remainder)

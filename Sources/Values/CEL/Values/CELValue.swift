@@ -50,7 +50,7 @@ package indirect enum CELValue: Sendable {
         }
     }
 
-    /// The sizes of all that the value holds, counted no further than to about this many.
+    /// Returns the total size of everything that the value contains. Counting stops at about `most`.
     func deepSize(atMost most: UInt64) -> UInt64 {
         var sum: UInt64 = 0
         switch self {

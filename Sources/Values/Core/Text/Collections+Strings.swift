@@ -53,7 +53,7 @@ extension RandomAccessCollection where Element: StringProtocol {
 }
 
 extension Set where Element == String {
-    /// True if an element has the same UTF-8 bytes. A set that is filled with foreign text is a `TextSet`.
+    /// True if an element has the same UTF-8 bytes. Use `TextSet` for a set of untrusted text.
     package func contains(_ element: String) -> Bool {
         self.firstIndex(of: element).map { self[$0] == element } ?? false
     }

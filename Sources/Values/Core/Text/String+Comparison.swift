@@ -54,7 +54,8 @@ extension String {
 @inlinable package func ~= (pattern: String?, value: String?) -> Bool { pattern == value }
 
 extension Hasher {
-    /// Hashes a string's bytes. By its normal form, a client could send thousands of unequal strings with one hash.
+    /// Hashes a string's bytes. If its normal form were hashed, a client could send thousands of unequal strings with
+    /// the same hash.
     @usableFromInline package mutating func combine(_ text: String) {
         var text = text
         text.withUTF8 { self.combine(bytes: UnsafeRawBufferPointer($0)) }

@@ -1,5 +1,6 @@
 extension String {
-    /// The most combining marks in a row that foreign text may have. Real text has 30 at most (Unicode Annex 15, §13).
+    /// The maximum number of consecutive combining marks in untrusted text. Real text has at most 30 (Unicode Annex 15,
+    /// §13).
     package static let marksInRowMax = 128
 
     /// True if the text has more than `marksInRowMax` combining marks in a row.

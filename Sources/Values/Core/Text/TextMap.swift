@@ -7,7 +7,7 @@
 
     @inlinable package init() {}
 
-    /// Of several pairs with one key, the last counts.
+    /// Creates a map from pairs. If a key occurs more than once, the last value wins.
     @inlinable package init(_ pairs: some Sequence<(String, Value)>) {
         for (key, value) in pairs { self[key] = value }
     }
@@ -37,10 +37,10 @@
         return result
     }
 
-    /// The entries as a `Dictionary`, without those for which `transform` returns nil.
+    /// Returns the entries as a `Dictionary`, without those for which `transform` returns nil.
     ///
-    /// Of canonically equivalent keys it keeps the greatest. That one is never ASCII, so that a validation of the
-    /// result cannot overlook an invalid key behind a valid twin.
+    /// Among canonically equivalent keys it keeps the greatest. That key is never ASCII, so a valid key cannot hide an
+    /// equivalent invalid one from a validation of the result.
     @inlinable package func dictionary<Other>(_ transform: (Value) -> Other?) -> [String: Other] {
         var result = [String: Other](minimumCapacity: self.count)
         var hasTwins = false

@@ -1,12 +1,12 @@
-/// Text that is not JSON, or JSON that is not the message it should be. The message is worded as Go's decoder words
-/// it, since clients see it.
+/// An error for text that is not JSON, or for JSON that does not match the expected message. Clients see it, so it uses
+/// the wording of Go's decoder.
 package struct JSONError: Error, Hashable, Sendable {
     package enum Code: String, Sendable, CaseIterable {
         /// The text is not JSON.
         case syntax
         /// A value has a type that its field does not.
         case type
-        /// Arrays and objects inside each other beyond `JSONParser.depthMax`.
+        /// Arrays and objects are nested deeper than `JSONParser.depthMax`.
         case tooDeep
     }
 

@@ -1,7 +1,7 @@
 /// The members of a JSON object, in order. Two objects are equal when they have equal members in any order.
 @usableFromInline package struct JSONObject: Sendable {
     @usableFromInline package private(set) var members: [Member] = []
-    /// Places of keys, kept only for objects with more members than a scan is good for.
+    /// The index of each key, kept only for objects that are too large for a linear scan.
     private var places: TextMap<Int>?
 
     @usableFromInline package struct Member: Hashable, Sendable {
@@ -13,7 +13,7 @@
 
     @usableFromInline package init() {}
 
-    /// The last of several members with one key wins, at the place of the first.
+    /// Creates an object. A repeated key keeps the position of its first occurrence and the value of its last.
     @inlinable package init(_ members: some Sequence<(String, JSONValue)>) {
         self.init()
         for (key, value) in members { self[key] = value }
@@ -41,7 +41,7 @@
         }
     }
 
-    /// Sets a member whose place was looked up; nil: it is new.
+    /// Sets the member at an index that was already looked up, or appends it if `place` is nil.
     mutating func set(_ value: JSONValue, _ key: String, at place: Int?) {
         if let place {
             self.members[place].value = value
@@ -51,7 +51,7 @@
         if self.places != nil { self.places?[key] = self.members.count - 1 } else { self.index() }
     }
 
-    /// Removes many members at the cost of one.
+    /// Removes several members in a single pass.
     package mutating func remove(_ keys: TextSet) {
         guard !keys.isEmpty else { return }
         self.members.removeAll { keys.contains($0.key) }
@@ -59,10 +59,10 @@
         self.index()
     }
 
-    /// The members by the bytes of their names.
+    /// The members, sorted by the bytes of their keys.
     var membersByName: [Member] {
         let pairs = zip(self.members, self.members.dropFirst())
-        // What comes out of the store mostly is.
+        // Objects from the store are usually sorted already.
         guard !pairs.allSatisfy({ $0.key < $1.key }) else { return self.members }
         return self.members.sorted { $0.key < $1.key }
     }

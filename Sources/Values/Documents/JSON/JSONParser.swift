@@ -45,7 +45,7 @@ package struct JSONParser {
         return value
     }
 
-    /// The next of several values that stand one behind the other; nil where only space is left.
+    /// Parses the next value in a stream of concatenated values; nil if only white space is left.
     package mutating func next() throws(JSONError) -> JSONValue? {
         self.skipSpace()
         guard self.peek() != nil else { return Optional.none }
@@ -254,7 +254,7 @@ package struct JSONParser {
         byte >= UInt8(ascii: "0") && byte <= UInt8(ascii: "9")
     }
 
-    /// The text ends within a value.
+    /// The error for a text that ends in the middle of a value.
     package static let ended = JSONError(code: .syntax, message: "unexpected end of JSON input")
 
     private func orEnded(_ place: String) throws(JSONError) -> JSONError {

@@ -51,7 +51,7 @@ extension [UInt8] {
 }
 
 extension UnsafeBufferPointer<UInt8> {
-    /// Every byte is of ASCII and stands for itself in JSON, as nearly all are.
+    /// True if every byte is ASCII and needs no escaping in JSON, which is the usual case.
     @inlinable package var isPlain: Bool {
         guard self.count >= 8 else { return self.allSatisfy { $0 < 0x80 && !Self.isSpecial($0) } }
         guard self.count >= 16 else { return self.isPlainWord(at: 0) && self.isPlainWord(at: self.count - 8) }
@@ -76,7 +76,7 @@ extension UnsafeBufferPointer<UInt8> {
         var index = start
         while index < self.count {
             while index + 8 <= self.count, self.isPlainWord(at: index) { index += 8 }
-            // Eight that are not all plain, or the last few.
+            // Check byte by byte: either these eight bytes are not all plain, or fewer than eight remain.
             for _ in 0..<Swift.min(8, self.count - index) {
                 if Self.isSpecial(self[index]) { return index }
                 index += 1
@@ -94,7 +94,7 @@ extension UnsafeBufferPointer<UInt8> {
         }
     }
 
-    /// Tests eight bytes together, as parts of one number: of each byte that is plain the highest bit is set.
+    /// Tests eight bytes at once as one word. The arithmetic sets the highest bit of each plain byte.
     @inlinable @inline(__always)
     func isPlainWord(at index: Int) -> Bool {
         let word = UnsafeRawBufferPointer(self).loadUnaligned(fromByteOffset: index, as: UInt64.self)

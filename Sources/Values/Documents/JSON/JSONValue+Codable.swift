@@ -1,4 +1,4 @@
-/// `Codable`, for documents of others inside such records: CNI results, seccomp profiles. The order of keys is lost.
+/// `Codable` support, for third-party documents such as CNI results and seccomp profiles. The key order is lost.
 extension JSONValue: Codable {
     @usableFromInline package init(from decoder: any Decoder) throws {
         let container = try decoder.singleValueContainer()

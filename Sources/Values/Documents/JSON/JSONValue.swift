@@ -2,7 +2,7 @@
 @usableFromInline package enum JSONValue: Hashable, Sendable {
     case null
     case bool(Bool)
-    /// A number without fraction or exponent that fits.
+    /// A number without fraction or exponent that fits into an `Int64`.
     case integer(Int64)
     case double(Double)
     case string(String)
@@ -36,7 +36,7 @@ extension JSONValue {
         return bool
     }
 
-    /// The member of an object; nil where there is none or the value is no object.
+    /// The member of an object; nil if there is none or the value is not an object.
     @inlinable package subscript(key: String) -> JSONValue? { self.object?[key] }
 
     /// The value's type name in the error messages of Go's decoder.

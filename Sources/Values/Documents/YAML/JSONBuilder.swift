@@ -1,4 +1,4 @@
-/// Makes JSON of YAML, counting what aliases unfold to.
+/// Converts YAML nodes to JSON, and keeps count of how much aliases expand to.
 struct JSONBuilder {
     /// An anchor's value, and the values, text and further levels that each alias of it adds.
     private struct Anchored {
@@ -106,7 +106,7 @@ struct JSONBuilder {
         return object
     }
 
-    /// `<<: *base`: members that the object has of its own win.
+    /// Applies a merge key (`<<: *base`). The object's own members take precedence.
     private static func merge(_ value: JSONValue, into object: inout JSONObject) throws(YAMLError) {
         guard value.object != nil || value.array != nil else {
             throw YAMLError(code: .syntax, message: "yaml: map merge requires map or sequence of maps as the value")

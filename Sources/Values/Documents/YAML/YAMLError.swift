@@ -1,11 +1,11 @@
-/// Text that is not YAML, or YAML that has no JSON.
+/// An error for text that is not YAML, or for YAML that cannot be represented as JSON.
 package struct YAMLError: Error, Hashable, Sendable, CustomStringConvertible {
     package enum Code: String, Sendable, CaseIterable {
         case syntax
         case duplicateKey
         /// Nesting beyond `JSONParser.depthMax`.
         case tooDeep
-        /// Aliases that unfold into more values than `YAMLReader.valuesMax`.
+        /// Aliases expand to more than `YAMLReader.valuesMax` values.
         case excessiveAliasing
         /// A value that JSON does not have, such as infinity.
         case unsupported

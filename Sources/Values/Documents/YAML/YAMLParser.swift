@@ -42,7 +42,7 @@ final class YAMLParser {
     /// The root of the next document; nil at the end of the text.
     func nextDocument() throws(YAMLError) -> YAMLNode? { try self.nextNode(depth: 1) }
 
-    /// Nil at the end of the enclosing collection, or of the text.
+    /// Parses the next node; nil at the end of the enclosing collection or of the text.
     private func nextNode(depth: Int) throws(YAMLError) -> YAMLNode? {
         var event = yaml_event_t()
         guard yaml_parser_parse(self.parser, &event) == 1 else { throw self.failure }
@@ -97,7 +97,7 @@ final class YAMLParser {
     private var failure: YAMLError {
         let state = self.parser.pointee
         let problem = state.problem.map { String(cString: $0) } ?? "out of memory"
-        // The reader, which checks characters, counts no lines.
+        // libyaml's reader, which checks the characters, does not count lines.
         let place = state.error == YAML_READER_ERROR ? "" : "line \(state.problem_mark.line + 1): "
         return YAMLError(code: .syntax, message: "yaml: \(place)\(problem)")
     }

@@ -1,6 +1,6 @@
 /// Reads YAML as Kubernetes does: into JSON, by the rules of YAML 1.1 for plain scalars.
 package enum YAMLReader {
-    /// The values that one text may unfold to, aliases followed: far above any manifest, far below what hurts.
+    /// The maximum number of values in one text after aliases are expanded: far above any manifest, but still cheap.
     package static let valuesMax = 1_000_000
     /// The most text that aliases may add to their input.
     static let aliasedBytesMax = 16 << 20
@@ -17,18 +17,18 @@ package enum YAMLReader {
         return try builder.documents(bytes)
     }
 
-    /// The value of a text of one document, with every scalar but null as the string that is written: for readers that
-    /// know their fields' types, to which `namespace: n` is no Boolean.
+    /// Parses a single document, keeping every scalar except null as the string that was written. This is for callers
+    /// that know their fields' types, so that `namespace: n` does not become a Boolean.
     package static func valueOfStrings(_ bytes: [UInt8]) throws(YAMLError) -> JSONValue {
         var builder = JSONBuilder(resolvesScalars: false)
         return try Self.single(builder.documents(bytes))
     }
 
-    /// The value of a text of one document, in which the last of duplicate keys counts, and a line for each key that
-    /// its mapping has already: `line 4: key "a" already set in map`.
+    /// Parses a single document in which the last of duplicate keys wins. Also returns a message for each duplicate:
+    /// `line 4: key "a" already set in map`.
     package static func valueWithDuplicates(_ bytes: [UInt8]) throws(YAMLError) -> (JSONValue, duplicates: [String]) {
         var parser = JSONParser(bytes)
-        // A duplicate in JSON is told by its line, too, which only the YAML parser knows.
+        // Duplicates in JSON are also reported by line, which only the YAML parser tracks.
         if Self.opensObject(bytes), let value = try? parser.parse(), parser.duplicates.isEmpty { return (value, []) }
         var builder = JSONBuilder(duplicatesMax: JSONParser.duplicatesMax)
         return (try Self.single(builder.documents(bytes)), builder.duplicates)

@@ -1,6 +1,6 @@
 internal import Core
 
-/// Writes YAML as kubectl prints it: keys sorted, two spaces a level, lists level with their key.
+/// Writes YAML as kubectl prints it: sorted keys, two spaces per level, and list items at the indentation of their key.
 package enum YAMLWriter {
     package static func text(_ value: JSONValue) -> String {
         var out = ""
@@ -53,7 +53,7 @@ package enum YAMLWriter {
         }
     }
 
-    /// A key stands on one line.
+    /// Formats a key, which must fit on one line.
     private static func key(_ text: String, indent: Int) -> String {
         text.contains("\n") ? YAMLQuotes.text(text) : Self.string(text, indent: indent)
     }
@@ -81,7 +81,7 @@ package enum YAMLWriter {
         return "|" + leading + chomping + "\n" + lines.map { $0.isEmpty ? "" : pad + $0 }.joined(separator: "\n")
     }
 
-    /// A plain scalar that a reader would take for a number, a truth value or null.
+    /// Returns true if a parser would read the plain scalar as something other than a string.
     private static func readsAsOther(_ text: String) -> Bool {
         guard let value = try? YAMLScalar.value(text, isPlain: true, tag: "") else { return true }
         if case .string = value { return Self.isTimestamp(text) || Self.isSexagesimal(text) }

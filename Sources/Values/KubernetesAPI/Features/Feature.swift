@@ -1,31 +1,31 @@
-/// A feature that Kubernetes 1.32 has and leaves switched off, and that can be switched on here.
+/// A feature gate that is off by default in Kubernetes 1.32 and can be enabled here.
 package enum Feature: String, CaseIterable, Sendable {
-    /// Sets of trust anchors as objects, and the API `certificates.k8s.io/v1alpha1` (KEP-3257).
+    /// ClusterTrustBundles, which hold sets of trust anchors, and the API `certificates.k8s.io/v1alpha1` (KEP-3257).
     case clusterTrustBundle = "ClusterTrustBundle"
     /// ClusterTrustBundles as files of projected volumes.
     case clusterTrustBundleProjection = "ClusterTrustBundleProjection"
-    /// Devices by ResourceClaims, and the API `resource.k8s.io/v1beta1` (KEP-4381).
+    /// Device allocation through ResourceClaims, and the API `resource.k8s.io/v1beta1` (KEP-4381).
     case dynamicResourceAllocation = "DynamicResourceAllocation"
     /// HorizontalPodAutoscalers with `minReplicas: 0` (KEP-2021).
     case hpaScaleToZero = "HPAScaleToZero"
-    /// Volumes that hold what an image does (KEP-4639).
+    /// Volumes with the contents of an image (KEP-4639).
     case imageVolume = "ImageVolume"
-    /// Other CPUs and memory for containers while they run (KEP-1287).
+    /// Resizing the CPU and memory of running containers (KEP-1287).
     case inPlacePodVerticalScaling = "InPlacePodVerticalScaling"
     /// The `allocatedResources` of resizable containers, in their status.
     case inPlacePodVerticalScalingAllocatedStatus = "InPlacePodVerticalScalingAllocatedStatus"
     /// Rolling updates of StatefulSets that replace several pods at a time (KEP-961).
     case maxUnavailableStatefulSet = "MaxUnavailableStatefulSet"
-    /// The whole of `/proc` for containers whose pods have users of their own (KEP-4265).
+    /// An unmasked `/proc` for containers of pods with their own user namespace (KEP-4265).
     case procMountType = "ProcMountType"
-    /// Pods that do without the groups which their images give to their users (KEP-3619).
+    /// Lets pods ignore the supplemental groups that their images define for the user (KEP-3619).
     case supplementalGroupsPolicy = "SupplementalGroupsPolicy"
-    /// Pods whose users are nobody on their node (KEP-127).
+    /// Pods in their own user namespace, whose users are unprivileged on the node (KEP-127).
     case userNamespacesSupport = "UserNamespacesSupport"
-    /// Settings of volumes that change while they exist, and the API `storage.k8s.io/v1beta1` (KEP-3751).
+    /// Changing the attributes of existing volumes, and the API `storage.k8s.io/v1beta1` (KEP-3751).
     case volumeAttributesClass = "VolumeAttributesClass"
 
-    /// Kubernetes 1.32 calls it a beta feature; the others are alpha.
+    /// True if the feature is beta in Kubernetes 1.32; the others are alpha.
     var isBeta: Bool {
         [.dynamicResourceAllocation, .procMountType, .userNamespacesSupport, .volumeAttributesClass].contains(self)
     }

@@ -17,8 +17,8 @@ package struct FeatureGates: Hashable, Sendable {
         self.enabled = enabled
     }
 
-    /// Reads what flags say: `ImageVolume=true,AllBeta=true,ProcMountType=false`. What is said of one feature counts
-    /// before what is said of all, and the last word before those ahead of it.
+    /// Parses a flag value such as `ImageVolume=true,AllBeta=true,ProcMountType=false`. A setting for one feature
+    /// overrides one for all features, and a later setting overrides an earlier one.
     package init(parsing text: String) throws(ParsingError) {
         var choices: [String: Bool] = [:]
         for word in text.split(separator: ",") {

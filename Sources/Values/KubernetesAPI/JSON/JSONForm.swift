@@ -1,10 +1,10 @@
 package import Wire
 
-/// The messages whose JSON is not an object of their fields.
+/// The JSON representations of messages that are not encoded as an object of their fields.
 package enum JSONForm: String, Sendable {
     case strings = "array-of-string"
     case emptyObject = "empty-object"
-    /// The field `raw` holds JSON text, which stands as it is.
+    /// The field `raw` holds JSON text, which is used unchanged.
     case rawValue = "raw-json-value"
     case rawObject = "raw-json-object"
     case objectOrArray = "object-or-array"
@@ -20,7 +20,7 @@ package enum JSONForm: String, Sendable {
     case unstructured
     case unstructuredList = "unstructured-list"
 
-    /// Nil for the messages that stand as objects.
+    /// Returns a message type's form; nil if it is encoded as an ordinary object.
     package init?(_ schema: MessageSchema) {
         guard let form = schema.jsonForm else { return nil }
         self.init(rawValue: form)
@@ -33,7 +33,7 @@ package enum JSONForm: String, Sendable {
 }
 
 extension MessageSchema {
-    /// Kinds of `meta.k8s.io` that are the same in every version, and so bear the core group's.
+    /// The kinds of `meta.k8s.io` that are the same in every version, and so have the core group's `apiVersion`.
     private static let unversioned: Set<String> = [
         "Status", "APIVersions", "APIGroup", "APIGroupList", "APIResourceList",
     ]

@@ -29,35 +29,35 @@ final class JSONLayout: Sendable {
     struct Field {
         let kind: Kind
         let label: FieldSchema.Label
-        /// The place of a message's shape; -1 for other fields.
+        /// The index of a message field's shape; -1 for other fields.
         let inner: Int
-        /// The bytes of `"name":` in `text`, from the start of a block on.
+        /// The byte range of `"name":` in `text`. It begins at the start of a block.
         let name: Range<Int>
         let isInline: Bool
         let isPointer: Bool
-        /// Nothing is written of it when it is not set.
+        /// True if the field is omitted when it is not set.
         let isLeftOut: Bool
-        /// It is `[]` when it is not set, not `null`.
+        /// True if the field is written as `[]` instead of `null` when it is not set.
         let isItems: Bool
-        /// The objects in it say what they are.
+        /// True if the objects in the field carry `apiVersion` and `kind`.
         let isTyped: Bool
     }
 
     struct Shape {
-        /// In the order of JSON.
+        /// The range of the message's fields in the layout's `fields`, in JSON order.
         let fields: Range<Int>
-        /// The places of the fields among these, by their numbers; -1 where there is none.
+        /// The range in `places` that maps each field number to an index within `fields`, or to -1 if it is unused.
         let numbers: Range<Int>
-        /// Nil where it is an object of its fields.
+        /// The special JSON form; nil if the message is an object of its fields.
         let form: JSONForm?
     }
 
     let shapes: [Shape]
     let fields: [Field]
     let places: [Int16]
-    /// The names in blocks of 16 bytes, which are copied without a call.
+    /// The field names, in blocks of 16 bytes that can be copied without a function call.
     let text: [SIMD16<UInt8>]
-    /// The messages that the shapes are of.
+    /// The message type of each shape.
     let schemas: [MessageSchema]
 
     private static let known = Mutex<[MessageSchema: JSONLayout]>([:])

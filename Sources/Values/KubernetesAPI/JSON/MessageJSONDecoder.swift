@@ -2,13 +2,13 @@ internal import Core
 package import Documents
 package import Wire
 
-/// Reads JSON into messages as Go's decoder reads it into Kubernetes' types: names are case-sensitive, null means
-/// absent, unknown names are passed over and noted.
+/// Decodes JSON into messages as Go decodes it into Kubernetes' types: names are case-sensitive, null means absent, and
+/// unknown fields are skipped and recorded.
 package struct MessageJSONDecoder {
     /// The paths of names that the schema does not have: `spec.template.spec.containers[0].foo`.
     package private(set) var unknownFields: [String] = []
     private var path: [String] = []
-    /// The names only, as Go gives them in its messages.
+    /// The current path with field names only, as Go's error messages show it.
     private var names: [String] = []
 
     package init() {}
@@ -35,7 +35,7 @@ package struct MessageJSONDecoder {
             self.path.append(self.path.isEmpty ? member.key : "." + member.key)
             self.names.append(member.key)
             if isTypeMeta {
-                // An object within another may say what it is; that follows from its place.
+                // A nested object may carry `apiVersion` and `kind`, but its field already determines its type.
                 guard member.value == .null || member.value.string != nil else {
                     throw self.mismatch(member.value, type: "string", owner: schema)
                 }
@@ -138,7 +138,7 @@ package struct MessageJSONDecoder {
         }
     }
 
-    /// Strings are kept as C strings on the way to the store, which end at a NUL.
+    /// Throws if a string contains NUL, because strings become NUL-terminated C strings on the way to the store.
     private func refuseNUL(_ text: String) throws(JSONError) {
         guard !text.utf8.contains(0) else {
             throw JSONError(code: .type, message: "\(self.path.joined()): a string must not contain the character NUL")

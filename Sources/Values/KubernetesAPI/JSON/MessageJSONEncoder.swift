@@ -10,7 +10,7 @@ package struct MessageJSONEncoder {
         self.writer = JSONWriter(reserving: capacity)
     }
 
-    /// The JSON text of a message; of a kind with `kind` and `apiVersion` first.
+    /// Returns the JSON text of a message. For a kind, `kind` and `apiVersion` come first.
     package static func encode(_ message: Message, withTypeMeta: Bool = true) -> [UInt8] {
         var encoder = Self(reserving: 1024)
         encoder.message(message, withTypeMeta: withTypeMeta)
@@ -72,7 +72,7 @@ package struct MessageJSONEncoder {
 
     private mutating func absent(_ field: FieldSchema, in schema: MessageSchema) {
         guard field.label == .singular else {
-            // The server fills the items of a list with an empty slice, not with none.
+            // The server gives a list an empty `items` slice, not a nil one.
             let isItems = schema.metadata == "list" && field.json == "items"
             return self.writer.raw(isItems ? "[]" : "null" as StaticString)
         }
@@ -159,7 +159,7 @@ package struct MessageJSONEncoder {
         }
     }
 
-    /// The metadata of a list of custom resources, which names `continue` also where there is no more.
+    /// Encodes the metadata of a list of custom resources, which includes `continue` even on the last page.
     package static func listMetadata(_ metadata: MetaV1.ListMeta) -> [UInt8] {
         var members = Message(metadata.underlying.schema).jsonValue.object ?? [:]
         members["continue"] = ""
@@ -167,7 +167,7 @@ package struct MessageJSONEncoder {
         return JSONValue.object(members).encodedByName
     }
 
-    /// All members by name, as Go writes maps.
+    /// Writes a custom resource with its members sorted by name, as Go writes maps.
     private mutating func unstructured(_ object: Unstructured.Object) {
         var members = object.encodedMembers
         members["apiVersion"] = JSONValue.string(object.apiVersion).encoded

@@ -25,7 +25,7 @@ extension ProtobufJSONEncoder {
         throw Unreadable()
     }
 
-    /// The content of a field whose tag was read; of a number, its bytes.
+    /// Returns the span of a field's content after its tag has been read; for a number, the span of its encoding.
     @inline(__always)
     func content(_ wireType: UInt8, position: inout Int, end: Int) throws(Unreadable) -> Span {
         var start = position
@@ -73,7 +73,7 @@ extension ProtobufJSONEncoder {
             let sorted = self.entries[mark...].sorted { left, right in
                 self.isBefore(left, right) || (!self.isBefore(right, left) && left.key.start < right.key.start)
             }
-            // Of a key that is there twice the last value counts.
+            // If a key occurs twice, the last value wins.
             let unique = sorted.indices.filter { index in
                 index + 1 == sorted.count || self.isBefore(sorted[index], sorted[index + 1])
             }
@@ -114,7 +114,7 @@ extension ProtobufJSONEncoder {
 
     // MARK: forms
 
-    /// A message that does not stand as an object of its fields. The frequent ones are read here.
+    /// Writes a message that has a special JSON form. The common forms are read directly from the bytes.
     mutating func form(_ place: Int, _ chain: Int) throws(Unreadable) {
         let schema = self.layout.schemas[place]
         switch self.layout.shapes[place].form {
@@ -144,7 +144,7 @@ extension ProtobufJSONEncoder {
         }
     }
 
-    /// The moment that a time holds; nil where it holds none.
+    /// Returns the seconds of a `Time`; nil if it is unset.
     private func seconds(_ span: Span) throws(Unreadable) -> Int64? {
         var seconds: Int64?
         var nanoseconds: Int32 = 0
@@ -159,7 +159,7 @@ extension ProtobufJSONEncoder {
         return seconds ?? (nanoseconds == 0 ? nil : 0)
     }
 
-    /// The last occurrence of a field with a length in a message.
+    /// Returns the last occurrence of a length-delimited field in a message.
     private func last(_ number: Int, of chain: Int) throws(Unreadable) -> Span? {
         var found: Span?
         var link = chain

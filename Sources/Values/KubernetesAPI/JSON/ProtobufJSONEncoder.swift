@@ -2,13 +2,13 @@ internal import Core
 internal import Documents
 package import Wire
 
-/// Writes the JSON of an object straight from its protobuf bytes, the same that `MessageJSONEncoder` writes of the
-/// message that they are: what is read as JSON but stored as protobuf is never a message in between.
+/// Writes an object's JSON directly from its protobuf bytes, with the same output as `MessageJSONEncoder`. An object
+/// that is stored as protobuf and requested as JSON is therefore never decoded into a `Message`.
 ///
-/// A field's place in JSON is not its place among the bytes. So the bytes of a message are walked through once, which
-/// notes where each field lies, and then its fields are written in their order.
+/// Fields have a different order in JSON than in protobuf. So the encoder first scans a message to record where each
+/// field is, and then writes the fields in JSON order.
 package struct ProtobufJSONEncoder: ~Copyable {
-    /// The bytes are none that this reads; whoever decodes them is told why.
+    /// The error for bytes that this encoder cannot handle. Decoding them as a message gives the reason.
     struct Unreadable: Error {}
 
     /// The byte range of a field's content, and the next occurrence of the same field (-1: none).
@@ -29,11 +29,11 @@ package struct ProtobufJSONEncoder: ~Copyable {
     var output = ScratchList<UInt8>(capacity: 1024)
     /// The field spans of the messages being encoded, innermost last.
     var spans = ScratchList<Span>(capacity: 32)
-    /// The first and the last occurrence of each field of those messages.
+    /// The first and the last occurrence of each field of the messages being encoded.
     private var firsts = ScratchList<Int>(capacity: 128)
     private var lasts = ScratchList<Int>(capacity: 128)
     var entries: [Entry] = []
-    /// For texts that others append to arrays.
+    /// A reusable buffer for functions that append text to an array.
     private var spare: [UInt8] = []
 
     var input: UnsafeBufferPointer<UInt8> { self.bytes.elements }
@@ -43,9 +43,9 @@ package struct ProtobufJSONEncoder: ~Copyable {
         self.layout = JSONLayout.of(schema)
     }
 
-    /// Lends the JSON text of a message to `body`.
-    /// - Parameter suffix: further fields, as if they stood behind the bytes.
-    /// - Returns: nil where the bytes are nothing that can be written so. Decoding them tells what they are.
+    /// Calls `body` with the JSON text of a message. The text is valid only during the call.
+    /// - Parameter suffix: further encoded fields, treated as if they followed `bytes`.
+    /// - Returns: nil if this encoder cannot handle the bytes. The caller should then decode them as a message.
     package mutating func withText<Result>(
         of bytes: Swift.Span<UInt8>,
         appending suffix: [UInt8],
@@ -66,8 +66,8 @@ package struct ProtobufJSONEncoder: ~Copyable {
         return body(UnsafeRawBufferPointer(self.output.elements))
     }
 
-    /// The JSON text of a message; of a kind, unless told otherwise, with `kind` and `apiVersion` first.
-    /// - Returns: nil where the bytes are nothing that can be written so. Decoding them tells what they are.
+    /// Returns the JSON text of a message. For a kind, `kind` and `apiVersion` come first if `withTypeMeta` is true.
+    /// - Returns: nil if this encoder cannot handle the bytes. The caller should then decode them as a message.
     package static func encode(
         _ schema: MessageSchema,
         _ bytes: ArraySlice<UInt8>,
@@ -99,7 +99,7 @@ package struct ProtobufJSONEncoder: ~Copyable {
     // MARK: messages
 
     /// - Parameters:
-    ///   - place: of the message's shape.
+    ///   - place: the index of the message's shape.
     ///   - chain: the first of the spans whose bytes, one after the other, are the message; -1 for an empty one.
     private mutating func object(
         _ place: Int,
@@ -152,7 +152,7 @@ package struct ProtobufJSONEncoder: ~Copyable {
         self.spans.truncate(to: mark)
     }
 
-    /// Notes where the fields of a message lie.
+    /// Records the span of each field of a message.
     private mutating func note(_ bytes: Span, shape: JSONLayout.Shape, base: Int) throws(Unreadable) {
         var position = bytes.start
         while position < bytes.end {
@@ -166,7 +166,7 @@ package struct ProtobufJSONEncoder: ~Copyable {
             let field = self.layout.fields[shape.fields.lowerBound + place]
             guard Self.wireType(field) == UInt8(tag & 7) else { throw Unreadable() }
             let last = self.lasts[base + place]
-            // Of a value the last occurrence counts; messages are merged.
+            // For a scalar the last occurrence wins; messages are merged.
             if last >= 0, case .singular = field.label, field.kind != .message {
                 self.spans[last] = content
                 continue
@@ -190,7 +190,7 @@ package struct ProtobufJSONEncoder: ~Copyable {
 
     // MARK: fields
 
-    /// - Parameter found: its first occurrence; -1 where it is not set.
+    /// - Parameter found: the index of the span of the field's first occurrence; -1 if it is not set.
     private mutating func field(
         _ field: JSONLayout.Field,
         found: Int,
@@ -233,7 +233,7 @@ package struct ProtobufJSONEncoder: ~Copyable {
         return switch kind {
         case .string, .bytes: span.start == span.end
         case .message: false
-        // The lowest seven bits of each byte of a number are its own; those of fixed width have eight.
+        // A varint has seven value bits per byte and must be decoded; a fixed-width number uses all eight.
         case .double, .float: self.input[span.start..<span.end].allSatisfy { $0 == 0 }
         case .int32, .uint32: UInt32(truncatingIfNeeded: self.number(span)) == 0
         case .bool, .int64, .uint64: self.number(span) == 0

@@ -1,5 +1,5 @@
-/// A growing list of plain values with one owner. Where millions of short pieces are appended, the check of `Array`
-/// that nobody shares its storage costs more than the pieces.
+/// A growable, uniquely owned buffer of plain values. When millions of short pieces are appended, `Array`'s
+/// copy-on-write check costs more than the appending.
 struct ScratchList<Element: BitwiseCopyable>: ~Copyable {
     private var storage: UnsafeMutablePointer<Element>
     private var capacity: Int
@@ -17,7 +17,7 @@ struct ScratchList<Element: BitwiseCopyable>: ~Copyable {
         set { self.storage[self.checked(index)] = newValue }
     }
 
-    /// The elements, until the list changes.
+    /// The elements. The pointer is valid until the list changes.
     var elements: UnsafeBufferPointer<Element> { UnsafeBufferPointer(start: self.storage, count: self.count) }
 
     @inline(__always)
@@ -35,7 +35,7 @@ struct ScratchList<Element: BitwiseCopyable>: ~Copyable {
         elements.withUnsafeBufferPointer { self.append(contentsOf: $0) }
     }
 
-    /// Keeps the first elements, and all the room.
+    /// Keeps the first `count` elements, without releasing capacity.
     mutating func truncate(to count: Int) { self.count = min(max(0, count), self.count) }
 
     @inline(__always)

@@ -6,7 +6,7 @@ package enum ImageName {
         return "Failed to apply default image tag \"\(name)\": couldn't parse image name \"\(name)\": \(detail)"
     }
 
-    /// The tag that a name says or means; nil of one that says only a digest, and of one that is no image reference.
+    /// Returns the tag of an image reference, by default `latest`; nil if it has only a digest or is invalid.
     package static func tag(of name: String) -> String? {
         guard Self.detail(name) == nil else { return nil }
         let path = name.prefix { $0 != "@" }

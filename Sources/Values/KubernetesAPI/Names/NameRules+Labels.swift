@@ -1,6 +1,7 @@
 /// The forms of labels, annotations and of keys inside objects.
 extension NameRules {
-    /// A key of labels, annotations, taints, resources: a name with an optional subdomain and slash before it.
+    /// Validates a qualified name (the key of a label, annotation, taint or resource): a name with an optional DNS
+    /// subdomain and slash before it.
     package static func qualifiedName(_ value: String) -> [String] {
         var errors: [String] = []
         let parts = value.split(separator: "/", omittingEmptySubsequences: false)
@@ -26,14 +27,14 @@ extension NameRules {
         return errors
     }
 
-    /// The value of a label.
+    /// Validates a label value.
     package static func labelValue(_ value: String) -> [String] {
         var errors = Self.lengthErrors(value, max: Self.labelMax)
         if !value.isEmpty, !Self.isQualifiedPart(value.utf8) { errors.append(Self.labelValueError) }
         return errors
     }
 
-    /// A key of a config map or secret: it becomes a file's name.
+    /// Validates a ConfigMap or Secret key, which may become a file name.
     package static func configMapKey(_ value: String) -> [String] {
         var errors = Self.lengthErrors(value, max: Self.subdomainMax)
         let isValid = !value.isEmpty && value.utf8.allSatisfy { Self.isAlphanumeric($0) || "-._".utf8.contains($0) }
@@ -41,21 +42,21 @@ extension NameRules {
         return errors + Self.parentDirectoryErrors(value)
     }
 
-    /// The name of an environment variable.
+    /// Validates the name of an environment variable.
     package static func environmentName(_ value: String) -> [String] {
         guard !value.isEmpty else { return ["environment variable name must be non-empty"] }
         let isValid = value.utf8.allSatisfy { (0x20...0x7e).contains($0) && $0 != UInt8(ascii: "=") }
         return isValid ? [] : [Self.environmentNameError]
     }
 
-    /// A path as it may stand in a URL (RFC 3986 §3.3).
+    /// Validates the path of a URL (RFC 3986 §3.3).
     package static func httpPath(_ value: String) -> [String] {
         let marks = "/-._~%!$&'()*+,;=:".utf8
         let isValid = !value.isEmpty && value.utf8.allSatisfy { Self.isAlphanumeric($0) || marks.contains($0) }
         return isValid ? [] : [Self.httpPathError]
     }
 
-    /// The name of a port: an IANA service name.
+    /// Validates a port name, which is an IANA service name.
     package static func portName(_ value: String) -> [String] {
         var errors = Self.lengthErrors(value, max: 15)
         let hyphen = UInt8(ascii: "-")
@@ -69,7 +70,7 @@ extension NameRules {
         return errors
     }
 
-    /// The number of a port.
+    /// Validates a port number.
     package static func portNumber(_ value: Int64) -> [String] {
         (1...65535).contains(value) ? [] : [Self.rangeError(1...65535)]
     }

@@ -1,11 +1,11 @@
-/// The forms of names that Kubernetes asks for. Each rule returns what is wrong, in Kubernetes' words; empty is good.
+/// Kubernetes' validation rules for names. Each rule returns error messages in Kubernetes' wording; none means valid.
 @usableFromInline package enum NameRules {
     /// The longest DNS label.
     package static let labelMax = 63
     /// The longest DNS subdomain.
     package static let subdomainMax = 253
 
-    /// A label of RFC 1123: names of namespaces, services' ports, containers.
+    /// Validates an RFC 1123 label, as used for the names of namespaces, Service ports and containers.
     package static func dnsLabel(_ value: String) -> [String] {
         var errors = Self.lengthErrors(value, max: Self.labelMax)
         if !Self.isDNSLabel(value.utf8) {
@@ -14,14 +14,14 @@
         return errors
     }
 
-    /// Dotted labels of RFC 1123: names of most objects.
+    /// Validates an RFC 1123 subdomain, as used for the names of most objects.
     package static func dnsSubdomain(_ value: String) -> [String] {
         var errors = Self.lengthErrors(value, max: Self.subdomainMax)
         if !Self.isDNSSubdomain(value) { errors.append(Self.dnsSubdomainError) }
         return errors
     }
 
-    /// A label of RFC 1035, which begins with a letter: names of services.
+    /// Validates an RFC 1035 label, which begins with a letter, as used for the names of Services.
     package static func dns1035Label(_ value: String) -> [String] {
         var errors = Self.lengthErrors(value, max: Self.labelMax)
         if !Self.isDNSLabel(value.utf8) || !(value.utf8.first.map(Self.isLowerLetter) ?? false) {
@@ -30,7 +30,7 @@
         return errors
     }
 
-    /// A subdomain whose first label is `*`: hosts of ingresses.
+    /// Validates a subdomain whose first label is `*`, as used for Ingress hosts.
     package static func wildcardSubdomain(_ value: String) -> [String] {
         var errors = Self.lengthErrors(value, max: Self.subdomainMax)
         if !value.hasPrefix("*.") || !Self.isDNSSubdomain(value.dropFirst(2)) {
@@ -39,7 +39,7 @@
         return errors
     }
 
-    /// A part of a URL's path: names of RBAC objects.
+    /// Validates a segment of a URL path, as used for the names of RBAC objects.
     package static func pathSegment(_ value: String) -> [String] {
         if value == "." || value == ".." { return ["may not be '\(value)'"] }
         return ["/", "%"].filter(value.contains).map { "may not contain '\($0)'" }

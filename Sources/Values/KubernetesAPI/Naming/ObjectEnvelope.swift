@@ -23,7 +23,7 @@ package struct ObjectEnvelope: Hashable, Sendable {
         self.init(apiVersion: message.schema.apiVersion, kind: message.schema.shortName, raw: message.protobuf())
     }
 
-    /// Reads what another side wrapped.
+    /// Decodes an envelope.
     package init(_ bytes: [UInt8]) throws(WireError) {
         guard bytes.starts(with: Self.prefix) else {
             throw WireError(code: .malformed, message: "object envelope: no k8s prefix")
@@ -32,7 +32,7 @@ package struct ObjectEnvelope: Hashable, Sendable {
         self.init(apiVersion: unknown.typeMeta.apiVersion, kind: unknown.typeMeta.kind, raw: unknown.raw)
     }
 
-    /// The whole: prefix and message.
+    /// Returns the encoded envelope: the prefix and the message.
     package func bytes() -> [UInt8] {
         let unknown = APIRuntime.Unknown {
             $0.typeMeta = APIRuntime.TypeMeta {

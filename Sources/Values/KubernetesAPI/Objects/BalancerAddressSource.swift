@@ -1,14 +1,14 @@
 internal import Wire
 
-/// The source of a Service's addresses under Martlet's own load balancer. The controller names it as the type of a
-/// condition of the Service, by which the nodes know what is theirs to do.
+/// The source of a Service's addresses under Martlet's own load balancer. The controller sets it as the type of a
+/// Service condition, which tells the nodes what they have to do.
 package enum BalancerAddressSource: String, CaseIterable, Sendable {
     /// The addresses of all nodes on which the Service's ports are free.
     case nodes = "martlet.io/NodeAddresses"
     /// Addresses from a pool, each held and announced by one node.
     case pool = "martlet.io/PoolAddresses"
 
-    /// Nil for a Service that is not, or not yet, in the care of that controller.
+    /// Reads the source from a Service's conditions; nil if Martlet's load balancer does not manage it, or not yet.
     package init?(of service: CoreV1.Service) {
         guard let source = service.status.conditions.lazy.compactMap({ Self(rawValue: $0.type) }).first else {
             return nil
@@ -18,8 +18,8 @@ package enum BalancerAddressSource: String, CaseIterable, Sendable {
 }
 
 extension CoreV1.Service {
-    /// The points at which a port is served. At the nodes' addresses that is only a port which the status lists: one
-    /// that was added since may be a node's own.
+    /// Returns the ingress points that serve a port. On node addresses, only a port that the status lists is served,
+    /// because the node itself may be using one that was added since.
     package func ingressPoints(of port: CoreV1.ServicePort) -> [CoreV1.LoadBalancerIngress] {
         let points = self.status.loadBalancer.ingress
         guard !points.isEmpty, BalancerAddressSource(of: self) == .nodes else { return points }
@@ -33,10 +33,10 @@ extension CoreV1.ServicePort {
 }
 
 extension CoreV1.Node {
-    /// The annotation in which a node answers for the ports that load balancers ask for: `22/TCP=used,80/TCP=free`.
+    /// The annotation in which a node reports whether load balancer ports are free: `22/TCP=used,80/TCP=free`.
     package static let balancerPortsAnnotation = "martlet.io/load-balancer-ports"
 
-    /// That annotation: true for a port that is free, false for one that the node uses itself.
+    /// The ports in `balancerPortsAnnotation`: true for a free port, false for one that the node uses itself.
     package var balancerPorts: [String: Bool] {
         get {
             let entries = (self.metadata.annotations[Self.balancerPortsAnnotation] ?? "").split(separator: ",")
@@ -49,7 +49,7 @@ extension CoreV1.Node {
         }
     }
 
-    /// The node is to get no traffic from load balancers.
+    /// True if the node must not get traffic from load balancers.
     package var isExcludedFromLoadBalancers: Bool {
         self.metadata.deletionTimestamp != nil
             || self.metadata.labels["node.kubernetes.io/exclude-from-external-load-balancers"] != nil

@@ -1,11 +1,11 @@
 extension DiscoveryV1.EndpointSlice {
-    /// The label that names the Service which a slice is of.
+    /// The label that names the Service of an EndpointSlice.
     package static let serviceNameLabel = "kubernetes.io/service-name"
-    /// The label that names the controller which keeps a slice.
+    /// The label that names the controller that manages an EndpointSlice.
     package static let managedByLabel = "endpointslice.kubernetes.io/managed-by"
-    /// Its value on the slices of Services with a selector.
+    /// The value of `managedByLabel` on the slices of Services with a selector.
     package static let controllerName = "endpointslice-controller.k8s.io"
 
-    /// The controller that keeps it; nil without the label.
+    /// The controller that manages this slice; nil if the label is missing.
     package var manager: String? { self.metadata.labels[Self.managedByLabel] }
 }

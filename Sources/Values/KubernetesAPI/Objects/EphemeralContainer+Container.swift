@@ -1,7 +1,7 @@
 internal import Wire
 
 extension CoreV1.EphemeralContainer {
-    /// The container itself, to be treated as any other: its message has the fields of `Container`, with their numbers.
+    /// The ephemeral container as an ordinary `Container`. Both messages have the same fields and field numbers.
     package var container: CoreV1.Container {
         var message = Message(CoreV1.Container.schema)
         for field in self.ephemeralContainerCommon.underlying.setFields { message[Int(field.number)] = field.value }

@@ -1,4 +1,4 @@
-/// One alternative of a node affinity: all its expressions must hold; one without any finds no node.
+/// One term of a node affinity. All its expressions must hold, and an empty term matches no node.
 package struct NodeTerm: Sendable {
     private let expressions: [CoreV1.NodeSelectorRequirement]
     private let fields: [CoreV1.NodeSelectorRequirement]
@@ -9,7 +9,7 @@ package struct NodeTerm: Sendable {
         self.fields = term.matchFields
     }
 
-    /// The term finds a node of this name and these labels.
+    /// Returns true if the term matches a node with this name and these labels.
     package func isMet(byNode name: String, labels: [String: String]) -> Bool {
         guard !self.expressions.isEmpty || !self.fields.isEmpty else { return false }
         return self.expressions.allSatisfy { Self.holds($0, labels[$0.key]) }

@@ -1,5 +1,5 @@
 extension CoreV1.Pod {
-    /// The claim whose volume is one of the pod's: the one that it names, or the one that is made for it.
+    /// Returns the PVC name for one of the pod's volumes: the named PVC, or the one created for an ephemeral volume.
     package func claimName(of volume: CoreV1.Volume) -> String? {
         if let claim = volume.volumeSource.persistentVolumeClaim { return claim.claimName }
         return volume.volumeSource.ephemeral == nil ? nil : "\(self.metadata.name)-\(volume.name)"

@@ -1,5 +1,5 @@
 extension CoreV1.Pod {
-    /// The annotation of a pod that only shows one which a node runs by itself; its value tells which.
+    /// The annotation that marks a mirror pod. Its value identifies the static pod.
     package static let mirrorAnnotation = "kubernetes.io/config.mirror"
 
     /// True for a mirror pod, which represents a static pod in the API server.

@@ -5,13 +5,13 @@ extension PolicyV1.PodDisruptionBudgetStatus {
     /// The type of the condition that says whether pods may be evicted.
     package static let disruptionAllowed = "DisruptionAllowed"
 
-    /// Has the condition say what `disruptionsAllowed` says.
+    /// Updates the `DisruptionAllowed` condition from `disruptionsAllowed`.
     package mutating func updateCondition(now: Instant) {
         let isAllowed = self.disruptionsAllowed > 0
         self.setCondition(isAllowed, reason: isAllowed ? "SufficientPods" : "InsufficientPods", now: now)
     }
 
-    /// Sets the condition; its time changes only with its value.
+    /// Sets the `DisruptionAllowed` condition. Its transition time changes only if its status does.
     package mutating func setCondition(_ isAllowed: Bool, reason: String, _ message: String = "", now: Instant) {
         var conditions = self.conditions
         let place = conditions.firstIndex { $0.type == Self.disruptionAllowed }

@@ -4,7 +4,7 @@ internal import Wire
 package enum ResourceClaims {
     /// The ResourceClaim behind an entry of a pod's `spec.resourceClaims`.
     package enum Reference: Hashable, Sendable {
-        /// A claim that anybody may have made.
+        /// A claim that the pod refers to by name, whoever created it.
         case named(String)
         /// A claim made from a template, which the pod must own.
         case generated(String)

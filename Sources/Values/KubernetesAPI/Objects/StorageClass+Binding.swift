@@ -1,9 +1,9 @@
 extension StorageV1.StorageClass {
     private static let noProvisioner = "kubernetes.io/no-provisioner"
 
-    /// Claims of the class get their volume once a pod that uses them has its node.
+    /// True if PVCs of this class are bound only after a pod that uses them has a node.
     package var waitsForConsumer: Bool { self.volumeBindingMode == "WaitForFirstConsumer" }
 
-    /// Somebody makes volumes of the class; otherwise there are only those that an administrator makes.
+    /// True if the class provisions volumes dynamically; otherwise an administrator must create them.
     package var hasProvisioner: Bool { self.provisioner != Self.noProvisioner }
 }

@@ -1,5 +1,5 @@
 extension CoreV1.Toleration {
-    /// The toleration covers a taint.
+    /// Returns true if the toleration matches the taint.
     package func tolerates(_ taint: CoreV1.Taint) -> Bool {
         guard self.effect.isEmpty || self.effect == taint.effect else { return false }
         guard self.key.isEmpty || self.key == taint.key else { return false }

@@ -2,7 +2,8 @@ package import Documents
 package import Wire
 
 extension Unstructured.Object {
-    /// The members beside `apiVersion`, `kind` and `metadata` as JSON text. Unlike `members`, it keeps all names apart.
+    /// The members other than `apiVersion`, `kind` and `metadata`, as JSON text. Unlike `members`, it keeps canonically
+    /// equivalent names apart.
     package var encodedMembers: TextMap<[UInt8]> {
         get {
             guard case .map(let members)? = self.underlying[2] as Value? else { return [:] }
@@ -17,7 +18,7 @@ extension Unstructured.Object {
         set { self.encodedMembers[name] = newValue?.encodedByName }
     }
 
-    /// The value at the end of a way through objects; nil where there is none.
+    /// Returns the value at a path of member names; nil if there is none.
     package func value(at path: [String]) -> JSONValue? {
         guard let first = path.first else { return nil }
         var value: JSONValue? = first == "metadata" ? self.metadataJSON : self[member: first]
@@ -25,7 +26,7 @@ extension Unstructured.Object {
         return value
     }
 
-    /// Sets the value at the end of a way through objects, making those on the way.
+    /// Sets the value at a path of member names, creating the objects on the path as needed.
     package mutating func set(_ value: JSONValue, at path: [String]) {
         guard let first = path.first else { return }
         self[member: first] = Self.set(value, path.dropFirst(), in: self[member: first])
@@ -49,13 +50,13 @@ extension Unstructured.Object {
     }
 
     private var metadataJSON: JSONValue {
-        // What was just written can be read again.
+        // Parsing cannot fail, because the JSON was just encoded.
         (try? JSONParser.parse(MessageJSONEncoder.encode(self.metadata.underlying))) ?? .object([:])
     }
 }
 
 extension Message {
-    /// The object of a custom resource; nil where the message is of a kind that messages declare.
+    /// The message as a custom resource object; nil if it has any other type.
     package var unstructured: Unstructured.Object? { Unstructured.Object(.message(self)) }
 
     /// The object as JSON, for code that works on any kind.

@@ -1,18 +1,17 @@
 internal import Wire
 
-/// Finds the volume for a claim. Pure.
+/// Finds the PV for a PVC. It has no side effects.
 package struct VolumeMatch: Sendable {
     private let claim: CoreV1.PersistentVolumeClaim
     private let node: (name: String, labels: [String: String])?
 
-    /// A search for what `claim` asks for; `node` is the one that the volume must be reachable from, nil when that does
-    /// not matter.
+    /// Creates a search for `claim`. The PV must be reachable from `node`, unless that is nil.
     package init(claim: CoreV1.PersistentVolumeClaim, node: (name: String, labels: [String: String])?) {
         self.claim = claim
         self.node = node
     }
 
-    /// The volume that was set aside for the claim, else the smallest that suffices; nil when there is none.
+    /// Returns the PV that is reserved for the PVC, or else the smallest suitable one; nil if there is none.
     package func best(of volumes: [CoreV1.PersistentVolume]) -> CoreV1.PersistentVolume? {
         let reserved = volumes.first { volume in
             volume.spec.claimRef.map { $0.isReserved(for: self.claim) } ?? false && self.isClassRight(volume)

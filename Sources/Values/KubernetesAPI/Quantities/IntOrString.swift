@@ -5,13 +5,13 @@ extension IntStr.IntOrString {
     /// The value of `type` for a string.
     private static let stringType: Int64 = 1
 
-    /// Makes the number.
+    /// Creates an integer value.
     package init(_ number: Int32) {
         self.init()
         self.intVal = number
     }
 
-    /// Makes the text, even where it looks like a number.
+    /// Creates a string value, even if the text looks like a number.
     package init(_ text: String) {
         self.init()
         self.type = Self.stringType
@@ -21,10 +21,10 @@ extension IntStr.IntOrString {
     /// True if the value is a string.
     package var isString: Bool { self.type == Self.stringType }
 
-    /// The number, or what the text says as one; zero for other texts.
+    /// The integer, or the string parsed as one; 0 if the string is not a number.
     package var intValue: Int32 { self.isString ? Int32(self.strVal) ?? 0 : self.intVal }
 
-    /// The percentage that a text like `25%` says.
+    /// The percentage in a string such as `25%`; nil for any other value.
     package var percent: Int? {
         guard self.isString, self.strVal.hasSuffix("%") else { return nil }
         return Int(self.strVal.dropLast())

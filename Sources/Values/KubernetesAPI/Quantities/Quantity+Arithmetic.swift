@@ -12,13 +12,13 @@ extension Quantity: Hashable, Comparable {
     package static func < (left: Quantity, right: Quantity) -> Bool {
         guard left.sign == right.sign else { return left.sign < right.sign }
         guard let (leftValue, rightValue, _) = Self.aligned(left, right) else {
-            // One is greater by more digits than can be held.
+            // The magnitudes differ by more digits than a mantissa can hold.
             return (left.exponent < right.exponent) == (left.sign >= 0)
         }
         return leftValue < rightValue
     }
 
-    /// The sum, in the format of the left side unless that is zero; held at the range's ends.
+    /// Returns the saturating sum, in the format of the left side unless that is zero.
     package static func + (left: Quantity, right: Quantity) -> Quantity {
         let format = left.isZero ? right.format : left.format
         guard let (leftValue, rightValue, exponent) = Self.aligned(left, right) else {
@@ -48,7 +48,7 @@ extension Quantity: Hashable, Comparable {
 
     /// Adds the right side to the left.
     package static func += (left: inout Quantity, right: Quantity) { left = left + right }
-    /// Takes the right side from the left.
+    /// Subtracts the right side from the left.
     package static func -= (left: inout Quantity, right: Quantity) { left = left - right }
 
     /// Both mantissas at the smaller exponent; nil where one does not fit.

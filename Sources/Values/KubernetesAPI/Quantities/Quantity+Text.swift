@@ -3,10 +3,10 @@ internal import Wire
 extension Quantity {
     private static let decimalSuffixes = ["n", "u", "m", "", "k", "M", "G", "T", "P", "E"]
     private static let binarySuffixes = ["", "Ki", "Mi", "Gi", "Ti", "Pi", "Ei"]
-    /// More digits than any real amount has.
+    /// The number of significant digits that are kept, which is more than any real quantity has.
     private static let digitsMax = 28
 
-    /// Reads an amount as manifests hold it. One beyond 2^63 - 1 is held there, as Kubernetes does.
+    /// Parses a quantity as written in manifests. As in Kubernetes, a value above 2^63 - 1 is capped there.
     package init(_ text: String) throws(QuantityError) {
         let unsigned = text.hasPrefix("-") || text.hasPrefix("+") ? text.utf8.dropFirst() : text.utf8[...]
         let whole = unsigned.prefix(while: NameRules.isDigit)
@@ -19,7 +19,7 @@ extension Quantity {
         guard !whole.isEmpty || !fraction.isEmpty else { throw QuantityError(.wrongFormat) }
         let (multiplier, exponent, format) = try Self.scale(of: String(Substring(rest)))
         let significant = (Array(whole) + Array(fraction)).drop { $0 == UInt8(ascii: "0") }
-        // What lies beyond the digits that are kept is too small to count, or makes the amount too great to count.
+        // Further digits are either too small to matter or make the value exceed the cap anyway.
         let kept = significant.prefix(Self.digitsMax)
         let dropped = significant.count - kept.count
         let digits = kept.reduce(Int128(0)) { $0 * 10 + Int128($1 - UInt8(ascii: "0")) }
@@ -93,7 +93,7 @@ extension Quantity: CustomStringConvertible {
             + "d:resource.infDecAmount{Dec:(*inf.Dec)(nil)}, s:\"\(text)\", Format:\"\(format)\"}"
     }
 
-    /// Nil for less than 1024 and for parts of one, which binary suffixes cannot say.
+    /// The text with a binary suffix; nil for values below 1024 and for fractions, which such suffixes cannot express.
     private var binaryForm: String? {
         guard self.exponent >= 0 else { return nil }
         var value = self.value
@@ -108,12 +108,12 @@ extension Quantity: CustomStringConvertible {
 }
 
 extension Resource.Quantity {
-    /// The amount as text that the wire holds.
+    /// Creates the API message for a quantity, which holds it as text.
     package init(_ quantity: Quantity) {
         self.init()
         self.string = quantity.description
     }
 
-    /// The amount; zero where the text is no quantity, which validation refuses.
+    /// The parsed quantity; zero if the text is invalid, which validation rejects.
     package var amount: Quantity { (try? Quantity(self.string)) ?? .zero }
 }

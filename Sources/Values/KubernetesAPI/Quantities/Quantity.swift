@@ -18,7 +18,7 @@ package struct Quantity: Sendable {
     /// The serialization format; comparisons ignore it.
     package var format: Format
 
-    /// The smallest amount that can be told from none: a billionth.
+    /// The exponent of the smallest nonzero quantity, a billionth.
     private static let exponentMin = -9
 
     init(mantissa: Int128, exponent: Int, format: Format) {
@@ -28,17 +28,17 @@ package struct Quantity: Sendable {
         self.normalize()
     }
 
-    /// So many whole units.
+    /// Creates a quantity from whole units.
     package init(_ value: Int64, format: Format = .decimalSI) {
         self.init(mantissa: Int128(value), exponent: 0, format: format)
     }
 
-    /// So many thousandths: `Quantity(milli: 500)` is half a CPU.
+    /// Creates a quantity from thousandths: `Quantity(milli: 500)` is half a CPU.
     package init(milli value: Int64, format: Format = .decimalSI) {
         self.init(mantissa: Int128(value), exponent: -3, format: format)
     }
 
-    /// So many billionths, as processors' time is measured.
+    /// Creates a quantity from billionths, the unit in which CPU usage is measured.
     package init(nano value: Int64) {
         self.init(mantissa: Int128(value), exponent: -9, format: .decimalSI)
     }

@@ -1,4 +1,4 @@
-/// A text that is no quantity.
+/// An error from parsing a quantity.
 package struct QuantityError: Error, Hashable, Sendable, CustomStringConvertible {
     /// The malformed part of a quantity.
     package enum Code: Hashable, Sendable {

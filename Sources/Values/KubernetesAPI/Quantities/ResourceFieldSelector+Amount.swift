@@ -2,7 +2,7 @@ extension CoreV1.ResourceFieldSelector {
     /// The container's request or limit for the resource, in units of the divisor and rounded up; nil for an unknown
     /// resource.
     ///
-    /// - Parameter unlimited: what there is of a resource whose limit the container leaves open.
+    /// - Parameter unlimited: returns the available amount of a resource for which the container sets no limit.
     package func amount(in container: CoreV1.Container, unlimited: (String) -> Quantity) -> String? {
         let parts = self.resource.split(separator: ".", maxSplits: 1)
         guard parts.count == 2, parts[0] == "limits" || parts[0] == "requests" else { return nil }

@@ -1,4 +1,4 @@
-/// A quota over a computed resource obliges every container to say how much of it the container wants.
+/// Checks that every container specifies the CPU and memory requests and limits that a quota constrains.
 package enum QuotaConstraint {
     private static let obliging: Set<String> = [
         "cpu", "memory", "requests.cpu", "requests.memory", "limits.cpu", "limits.memory",

@@ -2,7 +2,7 @@ package import Wire
 
 /// Tells whether an object falls under a quota's scopes.
 package enum QuotaScope {
-    /// All scopes of the quota must hold; only pods have any.
+    /// Returns true if the object matches all scopes of the quota. Only pods can match a scope.
     package static func covers(_ spec: CoreV1.ResourceQuotaSpec, _ object: Message) -> Bool {
         let scopes = spec.scopes.map { scope in
             CoreV1.ScopedResourceSelectorRequirement {
@@ -36,7 +36,7 @@ package enum QuotaScope {
         }
     }
 
-    /// An affinity that looks at pods of other namespaces.
+    /// Returns true if a pod affinity or anti-affinity term selects other namespaces.
     private static func looksAcross(_ affinity: CoreV1.Affinity?) -> Bool {
         let near = affinity?.podAffinity
         let far = affinity?.podAntiAffinity

@@ -4,7 +4,7 @@ package import Wire
 /// The ResourceQuota usage of objects.
 package enum QuotaUsage {
     private static let computed = ["cpu", "memory", "ephemeral-storage"]
-    /// Kinds that have a short name in quotas from before there was `count/`.
+    /// The resources that also have a legacy quota name without the `count/` prefix.
     private static let named: Set<String> = [
         "configmaps", "persistentvolumeclaims", "replicationcontrollers", "resourcequotas", "secrets", "services",
     ]
@@ -60,7 +60,7 @@ package enum QuotaUsage {
         }
     }
 
-    /// Pods that are over, or should be gone, use nothing but their place.
+    /// Returns false for a pod that has finished or is overdue for deletion, which counts only toward `count/pods`.
     private static func isAlive(_ pod: CoreV1.Pod, _ now: Instant) -> Bool {
         guard pod.status.phase != "Failed", pod.status.phase != "Succeeded" else { return false }
         guard let deletion = pod.metadata.deletionTimestamp, let seconds = pod.metadata.deletionGracePeriodSeconds
@@ -102,7 +102,7 @@ package enum QuotaUsage {
         if !storageClass.isEmpty {
             usage["\(storageClass)\(Self.classMark)persistentvolumeclaims"] = Quantity(1)
         }
-        // A request that is lowered after a failed expansion frees nothing of what may have been allocated.
+        // Lowering the request after a failed expansion does not free storage that may already be allocated.
         let sizes = [claim.spec.resources.requests["storage"], claim.status.allocatedResources["storage"]]
         if let request = sizes.compactMap({ $0?.amount }).max() {
             usage["requests.storage"] = request

@@ -4,11 +4,11 @@ package struct APIGroupDefinition: Hashable, Sendable {
     package var group: String
     /// The version: `v1`.
     package var version: String
-    /// The version that discovery names as the group's preferred one.
+    /// True if discovery lists this as the group's preferred version.
     package var isPreferred: Bool
-    /// Greater comes first in discovery.
+    /// The group's priority; higher values come first in discovery.
     package var groupPriorityMinimum: Int32
-    /// Among the versions of one group, greater comes first.
+    /// The version's priority within its group; higher values come first.
     package var versionPriority: Int32
 
     /// A version of a group.

@@ -1,14 +1,14 @@
 /// The part of a CRD version that the registry and field selectors need. `CustomKind` in APIRules implements it, and
 /// adds the schema and its rules.
 package protocol CustomFields: AnyObject, Sendable {
-    /// True if the status is written apart from the rest.
+    /// True if the version has a `status` subresource.
     var hasStatus: Bool { get }
     /// The version that is stored.
     var storageVersion: String { get }
-    /// The paths of the fields that queries may name, beside those of the metadata.
+    /// The paths of the fields that field selectors may use, besides those of the metadata.
     var selectableFields: [String: [String]] { get }
 
-    /// Returns a field's value as queries compare it.
+    /// Returns a field's value as field selectors compare it.
     func text(ofField field: String, in object: Unstructured.Object) -> String
 }
 

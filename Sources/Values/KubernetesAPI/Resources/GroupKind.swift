@@ -13,6 +13,6 @@ package struct GroupKind: Hashable, Sendable {
 }
 
 extension GroupKind: CustomStringConvertible {
-    /// As error messages name it: `Deployment.apps`, `Pod`.
+    /// The name as error messages show it: `Deployment.apps`, `Pod`.
     package var description: String { self.group.isEmpty ? self.kind : "\(self.kind).\(self.group)" }
 }

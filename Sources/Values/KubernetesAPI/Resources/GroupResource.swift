@@ -13,6 +13,6 @@ package struct GroupResource: Hashable, Sendable {
 }
 
 extension GroupResource: CustomStringConvertible {
-    /// As error messages name it: `deployments.apps`, `pods`.
+    /// The name as error messages show it: `deployments.apps`, `pods`.
     package var description: String { self.group.isEmpty ? self.resource : "\(self.resource).\(self.group)" }
 }

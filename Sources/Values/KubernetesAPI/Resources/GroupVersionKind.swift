@@ -34,6 +34,6 @@ package struct GroupVersionKind: Hashable, Sendable {
 }
 
 extension GroupVersionKind: CustomStringConvertible {
-    /// As Kubernetes' messages name it: `apps/v1, Kind=Deployment`.
+    /// The name as Kubernetes' messages show it: `apps/v1, Kind=Deployment`.
     package var description: String { "\(self.group)/\(self.version), Kind=\(self.kind)" }
 }

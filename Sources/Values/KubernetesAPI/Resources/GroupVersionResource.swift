@@ -22,6 +22,6 @@ package struct GroupVersionResource: Hashable, Sendable {
 }
 
 extension GroupVersionResource: CustomStringConvertible {
-    /// As Kubernetes' messages name it: `apps/v1, Resource=deployments`.
+    /// The name as Kubernetes' messages show it: `apps/v1, Resource=deployments`.
     package var description: String { "\(self.group)/\(self.version), Resource=\(self.resource)" }
 }

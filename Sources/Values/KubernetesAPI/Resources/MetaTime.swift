@@ -5,14 +5,14 @@ extension MetaV1.Time {
     /// The moment, in whole seconds as JSON shows it.
     package init(_ instant: Instant) {
         self.init()
-        // Set as a value, since the epoch is a moment, too.
+        // Set the field directly so that it is present even if it is zero: the epoch is a valid time.
         self.underlying[1] = .int(instant.secondsSinceEpoch)
     }
 
-    /// The moment; held at the ends of the range of `Instant`.
+    /// The time as an `Instant`, clamped to the range of that type.
     package var instant: Instant { Instant(seconds: self.seconds, nanoseconds: self.nanos) }
 
-    /// No moment at all: what an absent timestamp is.
+    /// True if the timestamp is absent.
     package var isUnset: Bool { self.underlying.isEmpty }
 }
 
@@ -24,12 +24,12 @@ extension MetaV1.MicroTime {
         self.nanos = instant.nanosecondOfSecond / 1000 * 1000
     }
 
-    /// The moment; held at the ends of the range of `Instant`.
+    /// The time as an `Instant`, clamped to the range of that type.
     package var instant: Instant { Instant(seconds: self.seconds, nanoseconds: self.nanos) }
 }
 
 extension Instant {
-    /// So long after the Unix epoch; held at the ends of the range.
+    /// Creates an instant from the time since the Unix epoch, clamped to the range of `Instant`.
     fileprivate init(seconds: Int64, nanoseconds: Int32) {
         self.init(nanosecondsSinceEpoch: Int64(clamping: Int128(seconds) * 1_000_000_000 + Int128(nanoseconds)))
     }

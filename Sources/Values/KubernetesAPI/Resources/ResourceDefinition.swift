@@ -8,30 +8,30 @@ package struct ResourceDefinition: Hashable, Sendable {
     package var version: String
     /// The kind of its objects: `Deployment`.
     package var kind: String
-    /// Empty where the resource cannot be listed.
+    /// The kind of its lists; empty if the resource cannot be listed.
     package var listKind: String
     /// The name in paths: `deployments`.
     package var plural: String
-    /// The name of one: `deployment`.
+    /// The singular name: `deployment`.
     package var singular: String
     /// The short names, such as `deploy`.
     package var shortNames: [String]
-    /// The collections that it is listed with: `all`.
+    /// The categories that it belongs to, such as `all`.
     package var categories: [String]
     /// True if the resource is namespaced.
     package var isNamespaced: Bool
     /// The supported verbs.
     package var verbs: [Verb]
-    /// Its parts with addresses of their own.
+    /// The subresources, such as `status`.
     package var subresources: [SubresourceDefinition]
 
     /// The start of the keys in the store, without a slash at the end; nil where nothing is stored.
     package var storagePrefix: String?
     /// The `apiVersion` that stored objects carry.
     package var storageVersion: String
-    /// As discovery publishes it; empty where nothing is stored.
+    /// The storage version hash that discovery publishes; empty if nothing is stored.
     package var storageVersionHash: String
-    /// Stored as JSON, as the real API server's extension servers do.
+    /// True if objects are stored as JSON, as the extension servers of kube-apiserver do.
     package var isStoredAsJSON: Bool
 
     /// The rules that writes obey.
@@ -44,7 +44,7 @@ package struct ResourceDefinition: Hashable, Sendable {
     package var customFields: AnyCustomFields?
     /// The feature gate without which it is not served.
     package var feature: Feature?
-    /// Its definition is being deleted: nothing new is made.
+    /// True if the resource's CRD is being deleted, so that no new objects may be created.
     package var isTerminating = false
 
     /// The full name of the kind.

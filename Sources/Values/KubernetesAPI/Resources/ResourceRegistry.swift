@@ -2,7 +2,7 @@ package import Wire
 
 /// The resources that the server serves, by every name that they are looked up by.
 package struct ResourceRegistry: Sendable {
-    /// In the order of discovery within each group.
+    /// The resources, in discovery order within each group.
     package let resources: [ResourceDefinition]
     /// The groups with their versions, in the order of the table.
     package let groups: [APIGroupDefinition]
@@ -55,8 +55,8 @@ package struct ResourceRegistry: Sendable {
         )
     }
 
-    /// These resources and custom ones, whose groups come after all others, by name. Versions that are here already
-    /// stay as they are.
+    /// Returns this registry with custom resources added. Their groups come last, sorted by name; group versions that
+    /// are already registered stay unchanged.
     package func adding(_ custom: [ResourceDefinition]) -> ResourceRegistry {
         let known = Set(self.groups.map(\.apiVersion))
         let custom = custom.filter { !known.contains($0.apiVersion) }
@@ -94,7 +94,7 @@ package struct ResourceRegistry: Sendable {
     /// The declaration of any kind of the schema, served or not: also lists and options.
     package static func schema(of kind: GroupVersionKind) -> MessageSchema? {
         if let schema = Self.schemas[kind] { return schema }
-        // Options and lists of other groups' versions stand in meta/v1.
+        // Kinds that core `v1` does not declare, such as options and lists, are looked up in `meta.k8s.io/v1`.
         let meta = GroupVersionKind(group: "meta.k8s.io", version: "v1", kind: kind.kind)
         return kind.version == "v1" && kind.group.isEmpty ? Self.schemas[meta] : nil
     }
@@ -112,6 +112,6 @@ extension TypedMessage {
     /// - Precondition: the type is a kind, not a part of one.
     package static var groupVersionKind: GroupVersionKind { Self.schema.declaredKind }
 
-    /// The resource of the kind; nil where it is none.
+    /// The built-in resource of this kind; nil if there is none.
     package static var resourceDefinition: ResourceDefinition? { ResourceRegistry.known(Self.groupVersionKind) }
 }

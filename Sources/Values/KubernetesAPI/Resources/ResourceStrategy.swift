@@ -8,7 +8,7 @@ package struct ResourceStrategy: Hashable, Sendable {
     package var initialGeneration: Int64?
     /// The paths whose change adds one to the generation; `*` is any field outside `metadata`.
     package var generationPaths: [String] = []
-    /// The paths that a write keeps from the stored object, by subresource; "" is the object itself.
+    /// The paths that a write keeps from the stored object, by subresource; "" is the main resource.
     package var resetPaths: [String: [String]] = [:]
     /// An object keeps the status that it is created with (nodes).
     package var keepsFirstStatus = false
@@ -18,6 +18,6 @@ package struct ResourceStrategy: Hashable, Sendable {
     }
     /// The propagation policy for a delete that specifies none; nil if propagation is not supported (events).
     package var defaultPropagation: PropagationPolicy? = .background
-    /// Deletion leaves a grace period (pods).
+    /// True if deletion has a grace period (pods).
     package var isDeletedGracefully = false
 }

@@ -65,7 +65,7 @@ final class ResourceTable {
 extension ResourceTable {
     /// A resource's registration. It starts with all verbs, and without storage, generation or subresources.
     ///
-    /// Field paths are JSON names parted by dots; `DeclaredPathTests` holds them against the schema.
+    /// Field paths are JSON names separated by dots; `DeclaredPathTests` checks them against the schema.
     final class Entry {
         private(set) var definition: ResourceDefinition
 
@@ -87,7 +87,7 @@ extension ResourceTable {
             return self
         }
 
-        /// Discovery gives no singular name, in place of the kind in lower case.
+        /// Leaves the singular name empty in discovery, instead of the default, which is the kind in lower case.
         @discardableResult @inline(never)
         func withoutSingularName() -> Entry {
             self.definition.singular = ""
@@ -118,7 +118,7 @@ extension ResourceTable {
             return self
         }
 
-        /// It is served only with a feature gate.
+        /// Serves the resource only if the feature gate is enabled.
         @discardableResult @inline(never)
         func behind(_ feature: Feature) -> Entry {
             self.definition.feature = feature

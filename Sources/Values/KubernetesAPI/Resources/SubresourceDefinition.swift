@@ -1,6 +1,6 @@
 package import Wire
 
-/// A part of a resource with an address of its own: `pods/status`, `deployments/scale`.
+/// A subresource, such as `pods/status` or `deployments/scale`.
 package struct SubresourceDefinition: Hashable, Sendable {
     /// The last part of the path: `status`.
     package var name: String

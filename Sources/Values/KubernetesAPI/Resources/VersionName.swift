@@ -6,7 +6,7 @@ package struct VersionName: Comparable, Sendable {
     private let minor: Int
     private let text: String
 
-    /// Reads a name; any text is one.
+    /// Parses a version name. Any text is accepted.
     package init(_ text: String) {
         self.text = text
         let parts = Self.parts(text)

@@ -12,7 +12,7 @@ package struct FieldSelector: Hashable, Sendable {
         package var value: String
     }
 
-    /// Sorted by field.
+    /// The requirements, sorted by field.
     package let requirements: [Requirement]
     private let paths: [MessagePath?]
     /// The CRD version that locates a custom resource's selectable fields.
@@ -27,13 +27,13 @@ package struct FieldSelector: Hashable, Sendable {
         self.custom = custom
     }
 
-    /// The requirements of a query, whatever it is asked of.
+    /// Parses the requirements of a field selector, without checking its fields against a resource.
     package static func requirements(of text: String) throws(SelectorError) -> [Requirement] {
         try FieldSelectorParser.requirements(text)
     }
 
-    /// Reads a query on a resource's objects.
-    /// - Throws: `SelectorError` where the text is no query, or the kind has no such field to select by.
+    /// Parses a field selector for a resource.
+    /// - Throws: `SelectorError` if the syntax is invalid or a field is not selectable for the kind.
     package init(_ text: String, for resource: ResourceDefinition) throws(SelectorError) {
         let requirements = try FieldSelectorParser.requirements(text)
         var paths: [MessagePath?] = []
@@ -60,7 +60,7 @@ package struct FieldSelector: Hashable, Sendable {
         }
     }
 
-    /// The value that a field must have. Nil where the query leaves it open.
+    /// Returns the value that the selector requires a field to equal; nil if it requires none.
     package func requiredValue(of field: String) -> String? {
         self.requirements.first { $0.field == field && $0.isEqual }?.value
     }
@@ -69,24 +69,24 @@ package struct FieldSelector: Hashable, Sendable {
     package struct TextRequirement: Hashable, Sendable {
         /// The field's path.
         package var path: MessagePath
-        /// The text that it must have, or must not.
+        /// The value to compare the field with.
         package var value: String
         /// True for `=`, false for `!=`.
         package var isEqual: Bool
     }
 
-    /// The conditions on fields that hold text; an object that is selected meets them all.
-    /// - Parameter schema: of the objects that the selector was read for.
+    /// Returns the requirements on string fields. Every selected object meets all of them.
+    /// - Parameter schema: the schema of the resource that the selector was parsed for.
     package func texts(of schema: MessageSchema) -> [TextRequirement] {
         guard self.custom == nil else { return [] }
         return zip(self.requirements, self.paths).compactMap { requirement, path in
-            // An event's source may also be told by another field.
+            // An event's `source` falls back to another field, so its path alone does not decide.
             guard let path, path.isText(in: schema), requirement.field != "source" else { return nil }
             return TextRequirement(path: path, value: requirement.value, isEqual: requirement.isEqual)
         }
     }
 
-    /// The fields that must have a value: what watches are indexed by.
+    /// The fields that must equal a value. Watches are indexed by these.
     package var requiredFields: [(field: String, value: String)] {
         self.requirements.filter(\.isEqual).map { ($0.field, $0.value) }
     }
@@ -97,7 +97,7 @@ extension FieldSelector: CustomStringConvertible {
         self.requirements.map { Self.query($0.field, isEqual: $0.isEqual, $0.value) }.joined(separator: ",")
     }
 
-    /// The query for objects of which a field has a value, or has not.
+    /// Returns the field selector `field=value`, or `field!=value` if `isEqual` is false, with the value escaped.
     package static func query(_ field: String, isEqual: Bool = true, _ value: String) -> String {
         field + (isEqual ? "=" : "!=") + FieldSelectorParser.escaped(value)
     }

@@ -1,4 +1,4 @@
-/// Reads field selectors. A backslash takes the meaning off a comma, an equals sign or a backslash.
+/// Parses field selectors. A backslash escapes a comma, an equals sign or a backslash.
 enum FieldSelectorParser {
     static func requirements(_ text: String) throws(SelectorError) -> [FieldSelector.Requirement] {
         var requirements: [FieldSelector.Requirement] = []

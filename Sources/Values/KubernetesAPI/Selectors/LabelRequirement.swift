@@ -17,10 +17,10 @@ package struct LabelRequirement: Hashable, Sendable {
     package let key: String
     /// The comparison operator.
     package let `operator`: Operator
-    /// Sorted, each once.
+    /// The values, sorted and without duplicates.
     package let values: [String]
 
-    /// - Throws: `SelectorError` where key, number of values or a value is not as the operator asks.
+    /// - Throws: `SelectorError` if the key, a value or the number of values is invalid for the operator.
     package init(key: String, operator: Operator, values: [String]) throws(SelectorError) {
         let sorted = TextSet(values).sorted()
         let errors = Self.errors(key: key, operator: `operator`, values: sorted)

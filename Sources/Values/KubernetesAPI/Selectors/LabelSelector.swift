@@ -1,6 +1,6 @@
 /// A query over labels: `app=web,tier in (front,back),!canary`. All requirements must hold.
 package struct LabelSelector: Hashable, Sendable {
-    /// Sorted by key.
+    /// The requirements, sorted by key.
     package let requirements: [LabelRequirement]
     private let matchesNothing: Bool
 
@@ -20,14 +20,14 @@ package struct LabelSelector: Hashable, Sendable {
     /// Selects no object: what an absent selector in an object means.
     package static let nothing = LabelSelector(matchesNothing: true)
 
-    /// Reads a query as requests hold it.
+    /// Parses a label selector from its text form.
     /// - Throws: `SelectorError` in Kubernetes' words.
     package init(_ text: String) throws(SelectorError) {
         var parser = LabelSelectorParser(text)
         self.init(try parser.parse())
     }
 
-    /// The selector that a set of labels is: all must be there (services, replication controllers).
+    /// Creates a selector that requires all of these labels, as in Services and ReplicationControllers.
     package init(matchLabels: [String: String]) throws(SelectorError) {
         var requirements: [LabelRequirement] = []
         for (key, value) in matchLabels {

@@ -1,11 +1,11 @@
-/// Parts the text of a label selector into words and signs.
+/// Splits the text of a label selector into identifiers and operators.
 struct LabelSelectorLexer {
     enum Token: Hashable {
         case end, identifier(String), isIn, isNotIn, comma, openParenthesis, closeParenthesis
         case equals, doubleEquals, notEquals, not, isGreater, isLess
         case unknown(String)
 
-        /// As error messages show it.
+        /// The token as error messages show it.
         var text: String {
             switch self {
             case .end: ""
@@ -55,7 +55,7 @@ struct LabelSelectorLexer {
         }
     }
 
-    /// The longest run of signs that means something; the whole run where its first sign means nothing.
+    /// Consumes the longest valid operator. If there is none, returns the whole run of symbols as an unknown token.
     private mutating func sign() -> Token {
         let run = self.rest.prefix(while: Self.isSign)
         var length = min(2, run.count)

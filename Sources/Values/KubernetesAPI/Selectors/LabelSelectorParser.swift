@@ -67,7 +67,7 @@ struct LabelSelectorParser {
         }
     }
 
-    /// The values in parentheses; nothing between two commas is the empty value.
+    /// Parses the values in parentheses. Two adjacent commas stand for the empty value.
     private mutating func values() throws(SelectorError) -> [String] {
         let open = self.take(inValues: true)
         guard open == .openParenthesis else {
@@ -107,7 +107,7 @@ struct LabelSelectorParser {
         }
     }
 
-    /// Among keys and values, `in` and `notin` are words like others.
+    /// Returns the next token. Where a key or value is expected, `in` and `notin` are ordinary identifiers.
     private func peek(inValues: Bool) -> LabelSelectorLexer.Token {
         guard self.place < self.tokens.count else { return .end }
         let token = self.tokens[self.place]

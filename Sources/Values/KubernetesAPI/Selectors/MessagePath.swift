@@ -1,12 +1,12 @@
 package import Wire
 
-/// The way to a field from the top of a message, found once in the schema: `spec.nodeName`.
+/// The path to a field of a message, such as `spec.nodeName`, resolved once against the schema.
 package struct MessagePath: Hashable, Sendable {
     /// Each step is a field number in the message that the steps before lead to.
     package let numbers: [Int]
 
-    /// - Parameter json: the JSON names, parted by dots.
-    /// - Returns: nil where the schema has no such field, or where the way leads through a list or map.
+    /// - Parameter json: the JSON names, separated by dots.
+    /// - Returns: nil if the schema has no such field, or if the path goes through a list or a map.
     package init?(_ schema: MessageSchema, _ json: String) {
         var numbers: [Int] = []
         var schema: MessageSchema? = schema
@@ -63,7 +63,7 @@ package struct MessagePath: Hashable, Sendable {
 }
 
 extension MessageSchema {
-    /// The fields from a message to one with a JSON name: one, or more where it stands in an inline message.
+    /// Returns the fields that lead to a JSON name: one, or several if the field is in an inline message.
     package func steps(to json: String) -> [FieldSchema]? {
         if let field = self.field(json: json) { return [field] }
         for field in self.fields where field.isInline {

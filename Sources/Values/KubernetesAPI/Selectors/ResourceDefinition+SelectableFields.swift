@@ -1,9 +1,9 @@
 package import Wire
 
 extension ResourceDefinition {
-    /// The value of a field that queries may name, as they compare it.
-    /// - Parameter object: in the version of this definition.
-    /// - Returns: nil where the kind has no such field.
+    /// Returns the value of a selectable field as field selectors compare it.
+    /// - Parameter object: an object in this definition's version.
+    /// - Returns: nil if the kind has no such field.
     package func selectableText(of field: String, in object: Message) -> String? {
         guard let name = try? SelectableFields.path(of: field, in: self),
             let path = MessagePath(self.schema, name)

@@ -1,8 +1,9 @@
 internal import Wire
 
-/// The fields that queries may name, by kind; every kind has `metadata.name`, namespaced ones `metadata.namespace`.
+/// The fields that field selectors may use, by kind. All kinds have `metadata.name`, and namespaced ones
+/// `metadata.namespace`.
 enum SelectableFields {
-    /// A field label, and the path of its value where that is another.
+    /// A field label and the path of its value, which by default is the label itself.
     struct Field: ExpressibleByStringLiteral {
         var label: String
         var path: String
@@ -15,7 +16,7 @@ enum SelectableFields {
         }
     }
 
-    /// By message type; `DeclaredPathTests` holds the paths against the schema.
+    /// The selectable fields by message type; `DeclaredPathTests` checks the paths against the schema.
     static let fields: [MessageSchema: [Field]] = [
         CoreV1.Event.schema: [
             "involvedObject.apiVersion", "involvedObject.fieldPath", "involvedObject.kind", "involvedObject.name",

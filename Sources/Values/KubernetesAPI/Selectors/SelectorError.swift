@@ -2,7 +2,7 @@
 package struct SelectorError: Error, Hashable, Sendable, CustomStringConvertible {
     /// The kinds of selector error.
     package enum Code: Hashable, Sendable {
-        /// The text is no selector.
+        /// The text is not a valid selector.
         case syntax
         /// The kind has no such selectable field.
         case unsupportedField

@@ -5,7 +5,7 @@ package enum BadValue: Hashable, Sendable {
     case integer(Int64)
     case bool(Bool)
     case null
-    /// Shown as it stands: amounts, and what Kubernetes prints in Go's syntax.
+    /// A value that is shown verbatim: quantities, and values that Kubernetes prints in Go syntax.
     case raw(String)
 
     /// A number of 32 bits.

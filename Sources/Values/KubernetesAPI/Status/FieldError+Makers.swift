@@ -1,30 +1,30 @@
 extension FieldError {
-    /// The field must be there and is not.
+    /// A `Required` error: the field is missing.
     package static func required(_ field: FieldPath, _ detail: String = "") -> FieldError {
         FieldError(.required, field, nil, detail)
     }
 
-    /// The value is not as it must be.
+    /// An `Invalid` error that shows the value.
     package static func invalid(_ field: FieldPath, _ value: BadValue, _ detail: String) -> FieldError {
         FieldError(.invalid, field, value, detail)
     }
 
-    /// The text is not as it must be.
+    /// An `Invalid` error that shows a string value.
     package static func invalid(_ field: FieldPath, _ value: String, _ detail: String) -> FieldError {
         FieldError(.invalid, field, .string(value), detail)
     }
 
-    /// The value is not as it must be, and would make the message no clearer.
+    /// An `Invalid` error without the value, for cases where showing it would not help.
     package static func invalid(_ field: FieldPath, _ detail: String) -> FieldError {
         FieldError(.invalid, field, nil, detail)
     }
 
-    /// - Parameter supported: in the order that the message lists them.
+    /// - Parameter supported: the valid values, in the order that the message lists them.
     package static func notSupported(_ field: FieldPath, _ value: String, _ supported: [String]) -> FieldError {
         .notSupported(field, .string(value), supported)
     }
 
-    /// - Parameter supported: in the order that the message lists them.
+    /// - Parameter supported: the valid values, in the order that the message lists them.
     package static func notSupported(_ field: FieldPath, _ value: BadValue, _ supported: [String]) -> FieldError {
         let list = supported.map(GoSyntax.quoted).joined(separator: ", ")
         return FieldError(.notSupported, field, value, supported.isEmpty ? "" : "supported values: \(list)")
@@ -35,12 +35,12 @@ extension FieldError {
         FieldError(.notFound, field, .string(value), "")
     }
 
-    /// The value stands elsewhere already.
+    /// A `Duplicate` error: the value already occurs elsewhere.
     package static func duplicate(_ field: FieldPath, _ value: BadValue) -> FieldError {
         FieldError(.duplicate, field, value, "")
     }
 
-    /// The field may not be set, or not so, here.
+    /// A `Forbidden` error: the field may not be set here, or not to this value.
     package static func forbidden(_ field: FieldPath, _ detail: String) -> FieldError {
         FieldError(.forbidden, field, nil, detail)
     }

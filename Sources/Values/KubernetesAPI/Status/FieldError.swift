@@ -32,7 +32,7 @@ package struct FieldError: Error, Hashable, Sendable {
     package var code: Code
     /// The path of the invalid field.
     package var field: FieldPath
-    /// Nil where the message does not show the value.
+    /// The invalid value; nil if the message does not show it.
     package var value: BadValue?
     /// The detail that explains what is valid; may be empty.
     package var detail: String

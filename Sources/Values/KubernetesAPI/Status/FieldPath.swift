@@ -3,20 +3,20 @@ package struct FieldPath: Hashable, Sendable, ExpressibleByStringLiteral {
     /// The number of levels that `enclosing` lists; built-in kinds have far fewer.
     private static let enclosingMax = 32
 
-    /// Empty: the object itself.
+    /// The path as text; empty for the root.
     private var text: String
 
-    /// The object itself.
+    /// Creates the root path, which is the object itself.
     package init() {
         self.text = ""
     }
 
-    /// A place by its text.
+    /// Creates a path from its text.
     package init(_ text: String) {
         self.text = text
     }
 
-    /// A place by its text.
+    /// Creates a path from its text.
     package init(stringLiteral text: String) {
         self.text = text
     }
@@ -32,10 +32,10 @@ package struct FieldPath: Hashable, Sendable, ExpressibleByStringLiteral {
     /// An entry of the map at this place, or a list's element by its key.
     package func key(_ key: String) -> FieldPath { FieldPath("\(self.text)[\(key)]") }
 
-    /// The place and all that it is in, but for the object itself.
+    /// This path and all its ancestors, except the root.
     package var enclosing: [FieldPath] {
         let bytes = self.text.utf8
-        // A map key may hold any number of dots, and each end costs a copy of the text before it.
+        // The number is limited because a map key may have any number of dots, and each ancestor is a new string.
         let ends = bytes.indices.lazy.filter { ".[".utf8.contains(bytes[$0]) }.prefix(Self.enclosingMax)
         return Array(ends).map { FieldPath(String(decoding: bytes[..<$0], as: UTF8.self)) } + [self]
     }

@@ -8,7 +8,7 @@ extension GoSyntax {
         return "map[string]string" + Self.elements(entries)
     }
 
-    /// `[]string{"a", "b"}`, or of another type of texts; `[]string(nil)` where there is none.
+    /// Formats `[]string{"a", "b"}`, or a slice of another string type; `[]string(nil)` if it is empty.
     package static func list(_ values: [String], of type: String = "string") -> String {
         "[]\(type)" + Self.elements(values.map(Self.quoted))
     }

@@ -70,13 +70,13 @@ extension StatusError {
         return StatusError(.invalid, message, details: details)
     }
 
-    /// The definition of the resource is being deleted.
+    /// The error for an action on a custom resource whose CRD is being deleted.
     package static func terminating(_ resource: GroupResource, _ action: String) -> StatusError {
         let message = "\(action) not allowed while custom resource definition is terminating"
         return StatusError(.methodNotAllowed, message, details: .of(resource, ""))
     }
 
-    /// The resource cannot be acted on so.
+    /// 405 Method Not Allowed: the resource does not support the action.
     package static func methodNotSupported(_ resource: GroupResource, _ action: String) -> StatusError {
         let message = "\(action) is not supported on resources of kind \"\(resource)\""
         return StatusError(.methodNotAllowed, message, details: .of(resource, ""))

@@ -2,15 +2,15 @@ internal import Wire
 
 /// Failures that concern the request as such.
 extension StatusError {
-    /// The request makes no sense.
+    /// 400 Bad Request: the request is malformed.
     package static func badRequest(_ message: String) -> StatusError { StatusError(.badRequest, message) }
 
-    /// Nobody vouches for the caller.
+    /// 401 Unauthorized: the caller is not authenticated.
     package static func unauthorized(_ message: String = "Unauthorized") -> StatusError {
         StatusError(.unauthorized, message)
     }
 
-    /// The history that was asked for is compacted; the client lists anew.
+    /// 410 Expired: the requested history has been compacted, so the client must list again.
     package static func expired(_ message: String) -> StatusError { StatusError(.expired, message) }
 
     /// 410 Gone: the requested content is no longer served.
@@ -30,42 +30,42 @@ extension StatusError {
         details: MetaV1.StatusDetails()
     )
 
-    /// The request has more than is read.
+    /// 413 Request Entity Too Large: the request exceeds a size limit.
     package static func requestEntityTooLarge(_ cause: String) -> StatusError {
         StatusError(.requestEntityTooLarge, "Request entity too large: \(cause)")
     }
 
-    /// - Parameter limitBytes: the greatest body that is read.
+    /// - Parameter limitBytes: the maximum size of a request body.
     package static func bodyTooLarge(limitBytes: Int) -> StatusError {
         Self.requestEntityTooLarge("limit is \(limitBytes)")
     }
 
-    /// The body is in a form that is not read.
+    /// 415 Unsupported Media Type: the server cannot read the format of the body.
     package static func unsupportedMediaType(accepted: [String]) -> StatusError {
         let list = accepted.joined(separator: ", ")
         let message = "the body of the request was in an unknown format - accepted media types include: \(list)"
         return StatusError(.unsupportedMediaType, message)
     }
 
-    /// The answer is wanted in a form that is not written.
+    /// 406 Not Acceptable: the server supports none of the requested media types.
     package static func notAcceptable(accepted: [String]) -> StatusError {
         let list = accepted.joined(separator: ", ")
         return StatusError(.notAcceptable, "only the following media types are accepted: \(list)")
     }
 
-    /// The answer is wanted in a form that what is asked for does not have.
+    /// 406 Not Acceptable: the requested object is not available in the requested form.
     package static func notAcceptable(form: String, of object: String, _ type: String) -> StatusError {
         StatusError(.notAcceptable, "you requested \(form), but the requested object is \(object) (\(type))")
     }
 
-    /// The resource takes patches of other types only.
+    /// 415 Unsupported Media Type: the resource does not support this patch type.
     package static let unsupportedPatch = StatusError(
         .unsupportedMediaType,
         "415: Unsupported Media Type",
         details: MetaV1.StatusDetails()
     )
 
-    /// The answer is wanted in a form that nothing at the path is written in.
+    /// 406 Not Acceptable: the path has no representation in the requested media types.
     package static func notAcceptable(available: [String]) -> StatusError {
         let list = available.joined(separator: ", ")
         let message = "406: Not Acceptable\n\nAvailable representations: \(list)"
@@ -78,7 +78,7 @@ extension StatusError {
         return StatusError(.timeout, "Timeout: \(message)", details: details)
     }
 
-    /// The server does too much already.
+    /// 429 Too Many Requests: the server is overloaded.
     package static func tooManyRequests(_ message: String, retryAfterSeconds: Int32) -> StatusError {
         let details = MetaV1.StatusDetails { $0.retryAfterSeconds = retryAfterSeconds }
         return StatusError(.tooManyRequests, message, details: details)

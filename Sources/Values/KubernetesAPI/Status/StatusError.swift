@@ -1,6 +1,6 @@
 internal import Wire
 
-/// A failed request: what the client gets as a `Status`, and what a client throws that got one.
+/// A failed request. The server sends it as a `Status`, and a client throws it when it receives one.
 package struct StatusError: Error, Hashable, Sendable {
     /// The `Status` sent to the client.
     package var status: MetaV1.Status
@@ -10,7 +10,7 @@ package struct StatusError: Error, Hashable, Sendable {
         self.status = status
     }
 
-    /// Makes a failure; its code is the reason's unless given.
+    /// Creates a failure. The HTTP status code defaults to that of the reason.
     package init(
         _ reason: StatusReason,
         _ message: String,
@@ -26,7 +26,7 @@ package struct StatusError: Error, Hashable, Sendable {
         }
     }
 
-    /// Unknown where the reason is none that this version knows.
+    /// The reason; `.unknown` if this version does not recognize it.
     package var reason: StatusReason { StatusReason(rawValue: self.status.reason) ?? .unknown }
     /// The text that people read.
     package var message: String { self.status.message }

@@ -4,15 +4,15 @@ internal import KubernetesAPI
 internal import Linux
 internal import Synchronization
 
-/// A log file that is put aside when it has grown too large. State: `Mutex`, though one thread alone writes.
+/// A log file that is rotated when it has grown too large. State: `Mutex`, although only one thread writes.
 final class AuditFile: Sendable {
     /// The log rotation and retention limits.
     struct Rotation: Hashable, Sendable {
-        /// 0: never.
+        /// The size in bytes beyond which the file is rotated; 0 turns rotation off.
         var sizeBytesMax = 100 << 20
-        /// 0: any number.
+        /// The maximum number of rotated files to keep; 0 means no limit.
         var backupsMax = 0
-        /// 0: any age.
+        /// The maximum age of rotated files in days; 0 means no limit.
         var ageDaysMax = 0
     }
 
@@ -35,7 +35,7 @@ final class AuditFile: Sendable {
         self.clock = clock
     }
 
-    /// Writes whole lines, or nothing of them.
+    /// Appends the lines. If the write fails, the file is truncated to its previous size.
     func append(_ lines: [UInt8]) throws {
         if self.path == "-" { return try Descriptor(duplicating: STDOUT_FILENO).writeAll(lines) }
         try self.handle.withLock { handle in
@@ -53,7 +53,7 @@ final class AuditFile: Sendable {
         }
     }
 
-    /// The file, if it is still the one at the path: whoever deletes it to make room on a full disk gets the room.
+    /// Returns the open file if it is still the one at the path. Deleting the log thus frees space on a full disk.
     private func present(_ handle: Descriptor) -> Present? {
         var (open, there) = (stat(), stat())
         guard fstat(handle.number, &open) == 0, stat(self.path, &there) == 0, open.st_ino == there.st_ino,
@@ -62,7 +62,7 @@ final class AuditFile: Sendable {
         return Present(handle: handle, status: open)
     }
 
-    /// Opens the file. A new one is its owner's alone; of one that is there the mode is the administrator's choice.
+    /// Opens the file. A new file is accessible only to its owner; an existing file keeps its mode.
     private func open() throws -> Present {
         try Files.makeDirectories(Files.parent(self.path), mode: 0o700)
         let descriptor = Glibc.open(self.path, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0o600)
@@ -75,7 +75,7 @@ final class AuditFile: Sendable {
         return Present(handle: Descriptor(takingOwnership: descriptor), status: status)
     }
 
-    /// Puts the file aside, and opens one for the same readers.
+    /// Renames the file to a backup, and opens a new one with the same owner and mode.
     private func rotate(_ old: Present) throws -> Present {
         let backup = self.backupPath()
         guard Files.kind(of: backup) == nil else { throw AuditError(description: "rotate to \(backup): file exists") }
@@ -86,7 +86,8 @@ final class AuditFile: Sendable {
         return new
     }
 
-    /// `audit.log` becomes `audit-2024-01-02T03-04-05.678.log`, as the original's files do.
+    /// Returns the path of the next backup, as Kubernetes names it: `audit-2024-01-02T03-04-05.678.log` for
+    /// `audit.log`.
     private func backupPath() -> String {
         let now = self.clock.now()
         let millis = String(Int(now.nanosecondOfSecond) / 1_000_000 + 1_000).dropFirst()
@@ -104,7 +105,7 @@ final class AuditFile: Sendable {
         return (String(name[..<dot]), String(name[dot...]))
     }
 
-    /// Deletes the backups that are too many or too old. What else lies there, `audit-policy.log`, is somebody else's.
+    /// Deletes the backups that are too many or too old. Other files, such as `audit-policy.log`, are left alone.
     private func prune() {
         let directory = Files.parent(self.path)
         let (stem, suffix) = self.name

@@ -2,13 +2,13 @@ internal import Dispatch
 internal import Logging
 internal import Synchronization
 
-/// The file that requests are written to. Lines wait in a buffer for a thread of their own, so that a disk that stalls
-/// holds up no answer; what does not fit into the buffer is dropped and counted. State: `Mutex`; the file belongs to
-/// the thread.
+/// The audit log's writer. Lines are buffered and written by a dedicated thread, so that a stalled disk delays no
+/// response; lines that do not fit into the buffer are dropped and counted. State: `Mutex`; the file belongs to the
+/// thread.
 final class AuditLog: Sendable {
-    /// Bytes of lines that may wait.
+    /// The maximum size of the buffered lines, in bytes.
     private static let waitingBytesMax = 64 << 20
-    /// Bytes beyond which no further line is written at once.
+    /// The size in bytes beyond which no further line is added to one write.
     private static let batchBytesMax = 64 << 10
 
     private struct State {
@@ -37,7 +37,7 @@ final class AuditLog: Sendable {
         self.state.withLock { ($0.written, $0.dropped, $0.failed) }
     }
 
-    /// Takes a line; never waits.
+    /// Adds a line to the buffer, or drops it if the buffer is full. It never blocks.
     func write(_ line: [UInt8]) {
         enum Action { case none, schedule, complain }
         let action = self.state.withLock { state -> Action in
@@ -58,7 +58,7 @@ final class AuditLog: Sendable {
         }
     }
 
-    /// Returns once all that was taken is written.
+    /// Returns once all buffered lines are written.
     func flush() async {
         await withCheckedContinuation { continuation in
             self.queue.async {

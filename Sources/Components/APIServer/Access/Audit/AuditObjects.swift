@@ -4,7 +4,7 @@ internal import NIOCore
 internal import Transport
 internal import Wire
 
-/// The objects of a request and its answer as an event shows them, in JSON whatever they were sent in.
+/// The request and response objects of an audit event, as JSON regardless of the encoding they were sent in.
 struct AuditObjects {
     let request: ServerRequest
     let omitsManagedFields: Bool
@@ -31,7 +31,7 @@ struct AuditObjects {
         return (isProtobuf ? Self.protobuf(bytes) : try? JSONParser.parse(bytes)).map(self.trimmed)
     }
 
-    /// The answer's code, and of a failure what it says.
+    /// Returns the `responseStatus`: the status code and, for a failure, the message, reason and details.
     static func status(_ response: ServerResponse) -> JSONValue {
         var status: JSONObject = ["metadata": [:]]
         if response.status >= 400, let bytes = Self.bytes(of: response) {

@@ -12,7 +12,7 @@ struct AuditPolicy: Sendable {
         var omitsManagedFields = false
     }
 
-    /// A rule as requests are compared with it. Every request is, so that nothing is read from the policy then.
+    /// A policy rule, parsed in advance because every request is matched against it.
     fileprivate struct Rule {
         var verdict: Verdict
         var users: TextSet

@@ -22,18 +22,18 @@ final class AuditRecord: Sendable {
         self.verdict = verdict
     }
 
-    /// As whom the request acts.
+    /// Records the user that the request impersonates.
     func impersonates(_ user: User) {
         self.state.withLock { $0.impersonated = user }
     }
 
-    /// The request's body has been read.
+    /// Records the request body if the audit level includes it.
     func read(_ body: [UInt8]) {
         guard self.verdict.level >= .request else { return }
         self.state.withLock { $0.body = body }
     }
 
-    /// True the first time: a request is over once.
+    /// Marks the request as complete. Returns true only for the first call.
     func complete() -> Bool {
         self.state.withLock { state in
             defer { state.isComplete = true }

@@ -1,13 +1,13 @@
 internal import Core
 internal import Transport
 
-/// Writes requests down as the policy says.
+/// Logs requests according to the audit policy.
 struct AuditTrail: Sendable {
     let policy: AuditPolicy
     let log: AuditLog
     let clock: any WallClock
 
-    /// A request has come and its sender is known; nil when nothing of it is written down.
+    /// Logs the `RequestReceived` stage of an authenticated request. Returns nil if the request is not audited.
     func begin(_ request: ServerRequest, _ peer: PeerIdentity) -> AuditRecord? {
         let verdict = self.policy.verdict(for: request)
         guard verdict.level > .none else { return nil }
@@ -16,18 +16,18 @@ struct AuditTrail: Sendable {
         return record
     }
 
-    /// The head of an answer that goes on for long is out.
+    /// Logs the `ResponseStarted` stage: the headers of a long-running response have been sent.
     func started(_ record: AuditRecord, _ response: ServerResponse) {
         self.write(record, stage: .responseStarted, response: response)
     }
 
-    /// The answer is complete, or broken off.
+    /// Logs the `ResponseComplete` stage: the response is complete or was aborted.
     func complete(_ record: AuditRecord, _ response: ServerResponse) {
         guard record.complete() else { return }
         self.write(record, stage: .responseComplete, response: response)
     }
 
-    /// A request whose sender nobody knows.
+    /// Logs a request that failed authentication.
     func refuse(_ request: ServerRequest, peer: PeerIdentity, response: ServerResponse) {
         let verdict = self.policy.verdict(for: request)
         guard verdict.level > .none else { return }

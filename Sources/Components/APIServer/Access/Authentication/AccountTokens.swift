@@ -3,7 +3,7 @@ internal import Identity
 internal import KubernetesAPI
 internal import Wire
 
-/// Knows service accounts by their tokens, as long as the account, and what the token is bound to, exist.
+/// Authenticates service account tokens. A token is valid only while its account and its bound object exist.
 struct AccountTokens: TokenVerifier {
     private static let legacyIssuer = "kubernetes/serviceaccount"
     private static let extraPrefix = "authentication.kubernetes.io/"
@@ -54,7 +54,7 @@ struct AccountTokens: TokenVerifier {
         return Authentication(user: user, audiences: audiences.filter(claims.audiences.contains))
     }
 
-    /// A token that a secret holds: good while the secret does.
+    /// Authenticates a legacy token, which is valid only while its Secret holds it.
     private func legacy(_ token: String, _ audiences: [String]) async throws -> Authentication {
         let meant = audiences.filter(self.ownAudiences.contains)
         guard !meant.isEmpty, let claims = try? await self.key.verifyLegacy(token) else {
@@ -69,7 +69,7 @@ struct AccountTokens: TokenVerifier {
         guard let secret = try await self.stored.find(CoreV1.Secret.self, namespace: claims.namespace, name: name),
             secret.metadata.deletionTimestamp == nil, SameText.isSame(secret.data["token"] ?? [], Array(token.utf8))
         else { throw StatusError.unauthorized() }
-        // Also a use that is refused keeps the token from being deleted.
+        // Even a rejected use keeps the token from being deleted.
         await LegacyTokenTracking.noteUse(of: secret, in: self.stored)
         guard secret.metadata.labels[LegacyTokenTracking.invalidSinceLabel, default: ""].isEmpty else {
             throw StatusError.unauthorized()

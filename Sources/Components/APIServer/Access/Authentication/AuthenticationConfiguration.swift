@@ -8,11 +8,11 @@ package struct AuthenticationConfiguration: Sendable {
 
     /// The identity providers.
     package let issuers: [OpenIDIssuer]
-    /// Paths that allow anonymous requests; an inner nil: all paths; nil if the file does not say.
+    /// The paths that allow anonymous requests. The inner nil means all paths; the outer nil means not configured.
     package let anonymousPaths: Set<String>??
 
     /// Reads YAML or JSON; throws a `ConfigurationError` that names the field.
-    /// - Parameter issuers: those whose tokens the server knows by itself.
+    /// - Parameter issuers: the server's own service account issuers, which the file may not name.
     package init(yaml: String, disallowing issuers: Set<String> = []) throws {
         let file = try ConfigurationFile(yaml, kind: "AuthenticationConfiguration", versions: Self.versions)
         let entries = file.root.list("jwt")
@@ -141,7 +141,7 @@ package struct AuthenticationConfiguration: Sendable {
         return Mapping(claim: claim, prefix: prefix ?? "", expression: expression)
     }
 
-    /// A mail address that nobody has verified is no name.
+    /// Throws if the username expression uses `claims.email` and no expression checks `claims.email_verified`.
     private static func checkEmail(_ entry: ConfigurationField, _ issuer: OpenIDIssuer) throws {
         guard let username = issuer.mapping.username, username.contains("claims.email") else { return }
         let texts =

@@ -3,19 +3,19 @@ internal import Identity
 internal import KubernetesAPI
 internal import Transport
 
-/// Tells who a request comes from: by what a proxy says, by its client certificate, or by a bearer token. The first of
-/// these that knows the user counts; what is wrong with the others matters only where none does.
+/// Authenticates a request by front proxy headers, client certificate or bearer token. The first method that identifies
+/// a user wins; the errors of the others matter only if none does.
 struct Authenticator: Sendable {
     let clock: any WallClock
-    /// Nil: the server takes no client certificates.
+    /// The verifier of client certificates; nil if the server accepts none.
     let certificates: Replaceable<ClientCertificateVerifier>?
-    /// Nil: no proxy is believed.
+    /// The front proxy authenticator; nil if no proxy is trusted.
     let proxy: ProxyAuthenticator?
     let tokens: TokenVerifiers
     /// Paths that allow anonymous requests; nil: all paths.
     let anonymousPaths: Set<String>?
 
-    /// Throws when all that the request shows is no good, or when it shows nothing where it must.
+    /// Returns the request's user. Throws if its credentials are invalid, or missing on a path that requires them.
     func authenticate(_ request: ServerRequest, peer: PeerIdentity) async throws -> User {
         if let proxy, let user = proxy.user(of: request, peer, now: self.clock.now()) { return user }
         let certificate = peer.certificates.first
@@ -37,8 +37,8 @@ struct Authenticator: Sendable {
         return String(parts[1])
     }
 
-    /// Every request asks again: the certificate may have lapsed since the connection was made, or whoever vouched for
-    /// it may not be believed any more.
+    /// Returns the user of a client certificate. It is verified for every request, because it may have expired, or its
+    /// CA may no longer be trusted, since the connection was made.
     private func user(ofCertificate der: [UInt8]) -> User? {
         guard let certificate = self.certificates?.value.verify(der: der, at: self.clock.now()),
             !certificate.commonName.isEmpty

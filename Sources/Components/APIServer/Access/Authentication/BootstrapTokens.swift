@@ -3,7 +3,7 @@ internal import Identity
 internal import KubernetesAPI
 internal import Wire
 
-/// Tokens of machines that join the cluster: secrets `bootstrap-token-<id>` in `kube-system`.
+/// Authenticates the bootstrap tokens of joining machines, by the Secrets `bootstrap-token-<id>` in `kube-system`.
 struct BootstrapTokens: TokenVerifier {
     let stored: StoredObjects
     let clock: any WallClock

@@ -13,16 +13,16 @@ package struct ClaimMapping: Hashable, Sendable {
         package var expression: String
     }
 
-    /// The user's name; nil: a claim is.
+    /// The expression for the username; nil if a claim is used instead.
     package var username: String?
-    /// The user's groups; nil: a claim holds them, or nothing.
+    /// The expression for the groups; nil if they come from a claim or are not mapped.
     package var groups: String?
-    /// The user's uid; nil: a claim is, or nothing.
+    /// The expression for the UID; nil if it comes from a claim or is not mapped.
     package var uid: String?
     package var extra: [Extra] = []
     package var claimRules: [Rule] = []
     package var userRules: [Rule] = []
 
-    /// No expressions.
+    /// Creates a mapping without expressions.
     package init() {}
 }

@@ -65,12 +65,12 @@ struct ClaimPrograms: Sendable {
         return program
     }
 
-    /// - Throws: what the first rule says that does not hold of the claims.
+    /// Throws the message of the first claim validation rule that fails.
     func check(_ claims: JSONValue) throws {
         try Self.check(self.claimRules, ["claims": CELValue(claims)])
     }
 
-    /// - Throws: what the first rule says that does not hold of the user.
+    /// Throws the message of the first user validation rule that fails.
     func check(_ user: User) throws {
         guard !self.userRules.isEmpty else { return }
         var info: [(String, CELValue)] = [("username", .string(user.name))]
@@ -118,7 +118,7 @@ struct ClaimPrograms: Sendable {
         try self.groups.map { try Self.texts($0, claims) }
     }
 
-    /// Further attributes; those that come to nothing are left out.
+    /// Returns the user's extra attributes, omitting those without values.
     func extra(_ claims: JSONValue) throws -> [String: [String]] {
         var extra: [String: [String]] = [:]
         for (key, program) in self.extra {
@@ -128,7 +128,7 @@ struct ClaimPrograms: Sendable {
         return extra
     }
 
-    /// A text, several, or nothing.
+    /// Evaluates an expression that yields a string, a list of strings or null. Empty strings are dropped.
     private static func texts(_ program: CELProgram, _ claims: JSONValue) throws -> [String] {
         let fault = Fault(text: "expression '\(program.text)' must evaluate to a string or a list of strings")
         switch try Self.value(program, ["claims": CELValue(claims)]) {

@@ -2,7 +2,7 @@ internal import Core
 internal import KubernetesAPI
 internal import Transport
 
-/// Lets a user act as another, where it has the right to.
+/// Lets a user impersonate another, if it is authorized to.
 struct Impersonation: Sendable {
     private static let accountPrefix = "system:serviceaccount:"
     private static let extraPrefix = "impersonate-extra-"

@@ -8,7 +8,7 @@ enum LegacyTokenTracking {
     static let invalidSinceLabel = "kubernetes.io/legacy-token-invalid-since"
     private static let lastUsedLabel = "kubernetes.io/legacy-token-last-used"
 
-    /// The ConfigMap that says since when uses are noted.
+    /// Returns the ConfigMap that records the date on which tracking began.
     static func configMap(since now: Instant) -> CoreV1.ConfigMap {
         CoreV1.ConfigMap {
             $0.metadata.namespace = "kube-system"
@@ -17,7 +17,7 @@ enum LegacyTokenTracking {
         }
     }
 
-    /// Labels a Secret with the day, at most once in it. A store that takes no writes locks nobody out.
+    /// Labels a Secret with the date of its last use, at most once a day. A failed write does not fail the request.
     static func noteUse(of secret: CoreV1.Secret, in stored: StoredObjects) async {
         let (metadata, now) = (secret.metadata, stored.clock.now())
         // Another server's clock may be past midnight already.

@@ -1,8 +1,8 @@
-/// An identity provider whose tokens the server takes (OpenID Connect).
+/// An OpenID Connect identity provider whose tokens the server accepts.
 package struct OpenIDIssuer: Hashable, Sendable {
     /// The issuer URL: the tokens' `iss` and the base of the provider's discovery document.
     package var url: String
-    /// Another place of the discovery document.
+    /// The URL of the discovery document, if it is not at the default location.
     package var discoveryURL: String?
     /// CA bundle for the provider's certificate (PEM); nil: the system's root CAs.
     package var authorityPEM: String?
@@ -10,11 +10,11 @@ package struct OpenIDIssuer: Hashable, Sendable {
     package var audiences: [String]
     /// The claim that is the user's name.
     package var usernameClaim = "sub"
-    /// Put before the name.
+    /// The prefix added to the username.
     package var usernamePrefix: String
     /// The claim that holds the user's groups.
     package var groupsClaim: String?
-    /// Put before each group.
+    /// The prefix added to each group name.
     package var groupsPrefix = ""
     /// The claim that is the user's uid.
     package var uidClaim: String?
@@ -22,15 +22,15 @@ package struct OpenIDIssuer: Hashable, Sendable {
     package var signingAlgorithms = Self.knownAlgorithms
     /// Claims that tokens must make, with these values.
     package var requiredClaims: [String: String] = [:]
-    /// Expressions that say more than the claims by their names.
+    /// The CEL expressions that validate and map claims, where naming a claim is not enough.
     package var mapping = ClaimMapping()
 
-    /// Ways of signing that need no secret in common.
+    /// The supported signing algorithms, all of which are asymmetric.
     package static let knownAlgorithms: Set<String> = [
         "RS256", "RS384", "RS512", "ES256", "ES384", "ES512", "PS256", "PS384", "PS512",
     ]
 
-    /// A provider; names are told from those of other issuers by the issuer's URL, unless another prefix is set.
+    /// Creates an issuer. By default its usernames are prefixed with its URL, to keep them apart from other issuers'.
     package init(url: String, audiences: [String]) {
         self.url = url
         self.audiences = audiences

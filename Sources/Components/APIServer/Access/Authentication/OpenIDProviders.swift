@@ -1,7 +1,7 @@
 internal import Core
 internal import KubernetesAPI
 
-/// Knows users by the tokens of the identity providers of the configuration, which may change.
+/// Authenticates tokens from the configured OpenID Connect providers, which can be replaced at run time.
 struct OpenIDProviders: TokenVerifier {
     private let servers: RemoteServers
     private let clock: any WallClock
@@ -21,9 +21,8 @@ struct OpenIDProviders: TokenVerifier {
         return nil
     }
 
-    /// Takes the tokens of these instead. Providers that are not among the old ones must be there to be asked for their
-    /// keys; until they are, all stays as it was.
-    /// - Throws: what keeps a provider from being asked.
+    /// Replaces the providers. The keys of each new provider are fetched first; if that fails, nothing changes.
+    /// - Throws: the error from setting up or contacting a new provider.
     func replace(by issuers: [OpenIDIssuer]) async throws {
         let old = self.providers.value
         var new: [OpenIDTokens] = []

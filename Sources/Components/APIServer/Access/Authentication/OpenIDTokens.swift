@@ -4,8 +4,8 @@ internal import Identity
 internal import KubernetesAPI
 internal import Synchronization
 
-/// Knows users by the tokens of an identity provider, whose keys are fetched when they are first needed, and again when
-/// a token is signed by one that is not known.
+/// Authenticates the tokens of one OpenID Connect provider. Its keys are fetched when they are first needed, and again
+/// when a token is signed with an unknown key.
 final class OpenIDTokens: TokenVerifier {
     private struct Cache {
         var keys: OpenIDKeys?
@@ -16,9 +16,9 @@ final class OpenIDTokens: TokenVerifier {
     }
 
     private static let timeout = Duration.seconds(10)
-    /// Tokens with made-up keys must not make the server ask the provider all the time.
+    /// The minimum time between key fetches, so that tokens with made-up keys cannot flood the provider.
     private static let pause = Duration.seconds(1)
-    /// Keys that the provider has taken back are forgotten after so long, unless it can not be asked.
+    /// The time after which keys are fetched again, to drop revoked ones. Old keys stay if the fetch fails.
     private static let keysAgeMax = Duration.seconds(3600)
 
     let issuer: OpenIDIssuer
@@ -43,13 +43,12 @@ final class OpenIDTokens: TokenVerifier {
             self.isMeantForUs(claims), self.isCurrent(claims, now)
         else { throw StatusError.unauthorized() }
         try await self.checkSignature(token, self.clock.steady())
-        // Whatever is wrong with the claims, its bearer is told no more than that.
+        // The client is not told what is wrong with the claims.
         guard let user = try? self.user(claims) else { throw StatusError.unauthorized() }
         return Authentication(user: user, audiences: audiences)
     }
 
-    /// Fetches the provider's keys.
-    /// - Throws: what keeps it from being asked.
+    /// Fetches the provider's keys, and throws if that fails.
     func prepare() async throws {
         _ = try await self.freshKeys(self.clock.steady())
     }
@@ -60,7 +59,7 @@ final class OpenIDTokens: TokenVerifier {
         if isFresh, let keys = known.keys, await keys.hasSigned(token) { return }
         let mayAsk = self.fetching.isRunning || (known.askedAt.map { $0 + Self.pause <= now } ?? true)
         let fresh = mayAsk ? try? await self.freshKeys(now) : nil
-        // What the provider said last holds as long as it says nothing else.
+        // The last known keys stay in use until a fetch succeeds.
         guard let keys = fresh ?? known.keys, await keys.hasSigned(token) else { throw StatusError.unauthorized() }
     }
 

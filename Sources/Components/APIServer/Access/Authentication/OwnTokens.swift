@@ -1,7 +1,7 @@
-/// Tokens that do not say whom they are meant for are meant for this server, and prove nothing to another.
+/// Wraps a verifier of tokens that name no audience, so that they are valid only for this server's audiences.
 struct OwnTokens: TokenVerifier {
     let verifier: any TokenVerifier
-    /// By which this server is meant.
+    /// This server's API audiences.
     let audiences: [String]
 
     init(_ verifier: any TokenVerifier, _ audiences: [String]) {

@@ -4,16 +4,16 @@ package struct ProxyAuthentication: Hashable, Sendable {
     package var authorityPEM: String
     /// The common names that the proxy's certificate may bear; empty: any.
     package var allowedNames: Set<String> = []
-    /// Headers of the user's name; the first that is there counts.
+    /// The headers that carry the username; the first one present is used.
     package var usernameHeaders = ["X-Remote-User"]
     /// Headers of the user's uid.
     package var uidHeaders: [String] = []
-    /// Headers of the user's groups; all count.
+    /// The headers that carry the user's groups; all of them are used.
     package var groupHeaders = ["X-Remote-Group"]
     /// Header prefixes of the user's extra attributes.
     package var extraHeaderPrefixes = ["X-Remote-Extra-"]
 
-    /// Takes the word of whom this authority vouches for.
+    /// Creates the settings for a proxy whose client certificate is signed by this CA.
     package init(authorityPEM: String) {
         self.authorityPEM = authorityPEM
     }

@@ -2,7 +2,7 @@ internal import Core
 internal import Identity
 internal import Transport
 
-/// Believes a proxy that shows the right certificate.
+/// Authenticates requests by the headers of a front proxy that presents a trusted client certificate.
 struct ProxyAuthenticator: Sendable {
     private let configuration: ProxyAuthentication
     let authorities: Replaceable<ClientCertificateVerifier>
@@ -12,7 +12,7 @@ struct ProxyAuthenticator: Sendable {
         self.authorities = Replaceable(try ClientCertificateVerifier(authoritiesPEM: configuration.authorityPEM))
     }
 
-    /// Nil when the peer is no such proxy, or names nobody.
+    /// Returns the user named in the headers; nil if there is none or the peer is not a trusted proxy.
     func user(of request: ServerRequest, _ peer: PeerIdentity, now: Instant) -> User? {
         let headers = request.headers
         let configuration = self.configuration

@@ -1,4 +1,4 @@
-/// Compares secrets in a time that does not tell where they differ.
+/// Compares secrets in constant time, so that timing does not reveal where they differ.
 enum SameText {
     static func isSame(_ left: some Collection<UInt8>, _ right: some Collection<UInt8>) -> Bool {
         guard left.count == right.count else { return false }

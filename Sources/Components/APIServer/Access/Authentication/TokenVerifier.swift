@@ -1,7 +1,7 @@
-/// Knows users by bearer tokens of one kind.
+/// Authenticates bearer tokens of one kind.
 protocol TokenVerifier: Sendable {
-    /// Authenticates a token; nil when it is not one of this verifier's.
-    /// - Parameter audiences: whom the token must be meant for: one of these.
-    /// - Throws: when the token is of this kind, and no good.
+    /// Authenticates a token; returns nil if it is not of this verifier's kind.
+    /// - Parameter audiences: the token must be valid for at least one of these.
+    /// - Throws: if the token is of this kind but invalid.
     func verify(_ token: String, audiences: [String]) async throws -> Authentication?
 }

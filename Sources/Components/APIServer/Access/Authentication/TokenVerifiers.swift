@@ -1,9 +1,9 @@
 internal import KubernetesAPI
 
-/// All kinds of bearer tokens that the server takes. Nothing is remembered between requests, so that a token that is
-/// revoked is refused at once.
+/// The verifiers of all bearer tokens that the server accepts. Results are not cached, so revocation takes effect at
+/// once.
 struct TokenVerifiers: Sendable {
-    /// Longer ones are refused unread.
+    /// The maximum size of a token; longer ones are rejected without being parsed.
     private static let sizeBytesMax = 64 << 10
 
     var verifiers: [any TokenVerifier]
@@ -25,7 +25,7 @@ struct TokenVerifiers: Sendable {
                 }
                 return found
             } catch {
-                // Another may know the token; what is wrong with it here matters only if none does.
+                // Another verifier may accept the token; this error matters only if none does.
                 try Task.checkCancellation()
                 failure = failure ?? error
             }

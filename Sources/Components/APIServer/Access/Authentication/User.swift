@@ -12,7 +12,7 @@ struct User: Hashable, Sendable {
     static let credentialID = "authentication.kubernetes.io/credential-id"
     static let authenticatedGroup = "system:authenticated"
 
-    /// Nobody in particular.
+    /// The user of unauthenticated requests.
     static let anonymous = User(name: Self.anonymousName, groups: ["system:unauthenticated"])
 
     var isAnonymous: Bool { self.name == Self.anonymousName }

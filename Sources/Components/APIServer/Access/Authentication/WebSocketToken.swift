@@ -2,13 +2,13 @@ internal import Core
 internal import KubernetesAPI
 internal import Transport
 
-/// A bearer token among the protocols of a WebSocket: browsers let pages set no header `Authorization` there.
+/// A bearer token sent as a WebSocket subprotocol, because browsers cannot set `Authorization` on a WebSocket.
 enum WebSocketToken {
     private static let header = "sec-websocket-protocol"
     private static let prefix = "base64url.bearer.authorization.k8s.io."
 
-    /// The token; nil when there is none.
-    /// - Throws: when there are several, it is none, or there is no other protocol that the connection could speak.
+    /// Returns the token, or nil if there is none.
+    /// - Throws: if there are several tokens, the token is malformed, or no other subprotocol is offered.
     static func find(in headers: HTTPHeaders) throws -> String? {
         guard WebSocketUpgrade.isAsked(headers) else { return nil }
         let protocols = WebSocketUpgrade.offered(headers)

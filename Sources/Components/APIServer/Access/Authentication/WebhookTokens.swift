@@ -2,13 +2,13 @@ internal import Documents
 internal import KubernetesAPI
 internal import Wire
 
-/// Asks another server who a token belongs to, every time.
+/// Authenticates tokens by calling a webhook for every request, without caching.
 struct WebhookTokens: TokenVerifier {
     private static let timeout = Duration.seconds(30)
 
     let servers: RemoteServers
     let peer: RemoteServers.Peer
-    /// By which this server is meant.
+    /// This server's API audiences.
     let ownAudiences: [String]
 
     func verify(_ token: String, audiences: [String]) async throws -> Authentication? {
@@ -17,7 +17,7 @@ struct WebhookTokens: TokenVerifier {
             $0.spec.audiences = audiences
         }
         let body = MessageBytes.encode(review.underlying, .json)
-        // A server that cannot be asked vouches for nobody.
+        // A webhook that cannot be reached authenticates nobody.
         guard let answer = try? await self.servers.send("POST", self.peer, body: body, timeout: Self.timeout) else {
             throw StatusError.unauthorized()
         }
@@ -26,7 +26,7 @@ struct WebhookTokens: TokenVerifier {
         let message = try decoder.decode(try JSONParser.parse(answer.bytes), as: AuthenticationV1.TokenReview.schema)
         let status = AuthenticationV1.TokenReview(underlying: message).status
         guard status.authenticated else { return nil }
-        // A webhook that says nothing of audiences vouches for this server's.
+        // If the webhook names no audiences, the token is valid for this server's.
         let vouched = status.audiences.isEmpty ? self.ownAudiences : status.audiences
         let meant = audiences.filter(vouched.contains)
         guard !meant.isEmpty else { return nil }

@@ -1,7 +1,7 @@
 internal import KubernetesAPI
 
 extension AuthorizationRequest {
-    /// The refusal in Kubernetes' words.
+    /// Returns the `Forbidden` error for this request, in Kubernetes' wording.
     func forbidden(_ reason: String = "") -> StatusError {
         let because = reason.isEmpty ? "" : ": \(reason)"
         let user = GoQuote.quote(self.user.name)

@@ -6,7 +6,7 @@ package struct AuthorizationConfiguration: Sendable {
     private static let versions = Set(["v1", "v1beta1", "v1alpha1"].map { "apiserver.config.k8s.io/\($0)" })
     private static let types = ["AlwaysAllow", "AlwaysDeny", "Node", "RBAC", "Webhook"]
 
-    /// Kubernetes' names of the deciders in their order.
+    /// The authorization modes in order, by their Kubernetes names.
     package let modes: [String]
     /// The settings of each `Webhook` entry in the chain.
     package let webhooks: [AuthorizationWebhook]

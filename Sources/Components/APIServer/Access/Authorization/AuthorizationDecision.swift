@@ -2,14 +2,14 @@
 struct AuthorizationDecision: Hashable, Sendable {
     enum Outcome: Sendable {
         case allowed
-        /// Somebody else may allow it.
+        /// The next authorizer decides.
         case noOpinion
-        /// Nobody else is asked.
+        /// The request is denied without consulting further authorizers.
         case denied
     }
 
     var outcome: Outcome
-    /// For people: which rule allowed it, or why none did.
+    /// A human-readable explanation: which rule allowed the request, or why none did.
     var reason: String
 
     var isAllowed: Bool { self.outcome == .allowed }

@@ -1,9 +1,9 @@
 internal import KubernetesAPI
 internal import Wire
 
-/// Selectors as reviews hold them.
+/// Conversion of selectors to and from the form they have in a SubjectAccessReview.
 extension AuthorizationRequest {
-    /// Nil where no field is asked about.
+    /// The field selector for a review; nil if the request has none.
     var fieldSelector: AuthorizationV1.FieldSelectorAttributes? {
         guard !self.fields.isEmpty else { return nil }
         return AuthorizationV1.FieldSelectorAttributes {
@@ -17,7 +17,7 @@ extension AuthorizationRequest {
         }
     }
 
-    /// Nil where no label is asked about.
+    /// The label selector for a review; nil if the request has none.
     var labelSelector: AuthorizationV1.LabelSelectorAttributes? {
         let requirements = self.labels.compactMap { label in
             label.operator.reviewed.map { name in
@@ -32,13 +32,13 @@ extension AuthorizationRequest {
         return AuthorizationV1.LabelSelectorAttributes { $0.requirements = requirements }
     }
 
-    /// Takes the selectors of a review over.
+    /// Sets the request's field requirements from the field selector of a review.
     mutating func read(_ fields: AuthorizationV1.FieldSelectorAttributes?) {
         guard let fields else { return }
         self.fields = (try? FieldSelector.requirements(of: fields.rawSelector)) ?? []
         for asked in fields.requirements where ["In", "NotIn"].contains(asked.operator) && asked.values.count == 1 {
             let query = FieldSelector.query(asked.key, isEqual: asked.operator == "In", asked.values[0])
-            // A name that reads as a query of its own is the name of no field.
+            // A key that itself parses as a selector is not a field name, and is dropped.
             self.fields += ((try? FieldSelector.requirements(of: query)) ?? []).filter { $0.field == asked.key }
         }
     }
@@ -56,7 +56,7 @@ extension AuthorizationRequest {
 }
 
 extension LabelRequirement.Operator {
-    /// The name in reviews, which know fewer operators than queries.
+    /// The operator's name in a review; nil for the operators that only queries support.
     fileprivate var reviewed: String? {
         switch self {
         case .isIn, .equals, .doubleEquals: "In"

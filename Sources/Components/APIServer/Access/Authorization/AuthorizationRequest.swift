@@ -4,7 +4,7 @@ internal import KubernetesAPI
 struct AuthorizationRequest: Hashable, Sendable {
     var user: User
     var verb: String
-    /// The request is for a resource; else for the path.
+    /// True if the request is for an API resource, false if it is for a non-resource URL.
     var isResourceRequest = true
     var group = ""
     var version = ""
@@ -50,8 +50,7 @@ struct AuthorizationRequest: Hashable, Sendable {
         let labels = try? query["labelSelector"].map { try LabelSelector($0).requirements } ?? []
         self.fields = fields ?? []
         self.labels = labels ?? []
-        // To read a collection's one object of a name is to read that object, to rules that name it. To delete it is
-        // not.
+        // A list or watch that selects one name matches rules for that name. A deletecollection does not.
         guard verb != "deletecollection", fields != nil, labels != nil,
             let name = self.fields.first(where: { $0.isEqual && $0.field == "metadata.name" })?.value,
             NameRules.pathSegment(name).isEmpty

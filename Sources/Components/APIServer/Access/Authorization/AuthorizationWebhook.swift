@@ -1,6 +1,6 @@
-/// A server that is asked what users may do.
+/// The settings of an authorization webhook.
 package struct AuthorizationWebhook: Hashable, Sendable {
-    /// By what messages call it; "" where there is but one.
+    /// The webhook's name in messages; "" if it is the only one.
     package var name = ""
     /// The kubeconfig with the webhook's address and this server's credentials.
     package var kubeconfig: String
@@ -8,10 +8,10 @@ package struct AuthorizationWebhook: Hashable, Sendable {
     package var timeout = Duration.seconds(30)
     /// True if a failed call denies the request; otherwise the other authorizers are consulted.
     package var deniesOnFailure = false
-    /// Expressions (CEL) over the request; it is asked where all hold.
+    /// The CEL match conditions; the webhook is called only if all are true for the request.
     package var conditions: [String] = []
 
-    /// A server, and defaults for the rest.
+    /// Creates the settings for a kubeconfig, with defaults for the rest.
     package init(kubeconfig: String) {
         self.kubeconfig = kubeconfig
     }

@@ -1,7 +1,7 @@
-/// Lets administrators do all, and the cluster's DNS what no role of Kubernetes gives to one user.
+/// Allows administrators everything, and gives the cluster's DNS the permissions that no single Kubernetes role has.
 ///
-/// It goes by groups that the certificates of `martlet up` name, so that users who are only called as a component of
-/// Kubernetes is have exactly the rights that its roles give them.
+/// It decides by the groups in the certificates of `martlet up`, so that a user who merely has the name of a Kubernetes
+/// component gets exactly the permissions of that component's roles.
 struct ComponentAuthorizer: Authorizer {
     /// The cluster's DNS.
     private static let dns = "martlet:dns"
@@ -14,7 +14,7 @@ struct ComponentAuthorizer: Authorizer {
         return groups.contains(Self.dns) && Self.isNeededByDNS(request) ? .allowed() : .noOpinion
     }
 
-    /// The objects that have names, the ConfigMap with the Corefile, and the events that tell of its faults.
+    /// True if the request reads objects that have DNS names or the Corefile's ConfigMap, or writes the DNS's events.
     private static func isNeededByDNS(_ request: AuthorizationRequest) -> Bool {
         let (isReading, isInSystem) = (Self.reading.contains(request.verb), request.namespace == "kube-system")
         switch request.resource {

@@ -1,7 +1,7 @@
 internal import KubernetesAPI
 internal import Wire
 
-/// Says the same to everybody: the modes AlwaysAllow and AlwaysDeny.
+/// Gives every request the same decision: the modes AlwaysAllow and AlwaysDeny.
 struct FixedAuthorizer: Authorizer {
     let isAllowing: Bool
 

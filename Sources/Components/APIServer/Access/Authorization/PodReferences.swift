@@ -4,7 +4,7 @@ internal import KubernetesAPI
 struct PodReferences {
     private(set) var secrets: Set<String> = []
     private(set) var configMaps: Set<String> = []
-    /// The pod mounts bundles of trusted authorities.
+    /// True if the pod mounts ClusterTrustBundles.
     private(set) var usesTrustBundles = false
 
     init(_ spec: CoreV1.PodSpec) {

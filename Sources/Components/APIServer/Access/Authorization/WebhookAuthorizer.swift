@@ -2,7 +2,7 @@ internal import Documents
 internal import KubernetesAPI
 internal import Wire
 
-/// Asks another server, every time, so that what it takes back is taken back at once.
+/// Authorizes by calling a webhook for every request, without caching, so that revocation takes effect at once.
 struct WebhookAuthorizer: Authorizer {
     private let servers: RemoteServers
     private let peer: RemoteServers.Peer

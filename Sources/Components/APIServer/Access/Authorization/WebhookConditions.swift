@@ -8,7 +8,7 @@ struct WebhookConditions: Sendable {
     enum Outcome: Hashable, Sendable {
         case matches
         case doesNotMatch
-        /// It can not be told.
+        /// A condition could not be evaluated.
         case failed(String)
     }
 
@@ -24,7 +24,7 @@ struct WebhookConditions: Sendable {
         try CELProgram(expression, environment: Self.environment)
     }
 
-    /// One condition that does not hold decides, whatever the others come to.
+    /// Evaluates the conditions. One false condition means no match, even if others fail to evaluate.
     func evaluate(_ review: AuthorizationV1.SubjectAccessReview) -> Outcome {
         guard !self.programs.isEmpty else { return .matches }
         let request = CELValue(review.spec.underlying)

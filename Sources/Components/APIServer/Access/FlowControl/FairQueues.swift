@@ -1,16 +1,16 @@
-/// The queues of one priority level: which of the requests that wait is the next to run.
+/// The queues of one priority level, which decide which waiting request runs next.
 ///
-/// Each queue has a virtual clock that advances by the seats times the seconds that its requests take. The queue whose
-/// clock is furthest behind is served next, so that queues that have something waiting share seats alike, however much
-/// each of them holds. Time is an argument.
+/// Each queue has a virtual clock that advances by the seat-seconds that its requests take. The queue whose clock is
+/// furthest behind is served next, so that all non-empty queues get an equal share of seats, whatever their length. The
+/// caller passes in the current time.
 struct FairQueues {
     /// The queuing configuration: the number of queues and their length limit.
     struct Shape: Hashable {
-        /// 0: nothing waits.
+        /// The number of queues; 0 means that requests are never queued.
         var queues = 0
         /// The shuffle sharding hand size: the number of queues one flow may use.
         var handSize = 1
-        /// Requests of one queue.
+        /// The maximum number of requests in one queue.
         var lengthMax = 0
     }
 
@@ -23,7 +23,7 @@ struct FairQueues {
 
     private struct Queue {
         var waiting: [Waiting] = []
-        /// Requests that were taken from it and run.
+        /// The number of running requests that came from this queue.
         var running = 0
         /// Its virtual clock, in seats times seconds.
         var clock = 0.0
@@ -77,7 +77,7 @@ struct FairQueues {
         return request
     }
 
-    /// A request that ran is over: its queue's clock learns how long it really took.
+    /// Records that a request has finished, and corrects its queue's clock by the actual duration.
     mutating func finish(_ id: UInt64, now: Duration) {
         guard let run = self.running.removeValue(forKey: id), self.queues.indices.contains(run.queue) else { return }
         self.queues[run.queue].running -= 1
@@ -85,7 +85,7 @@ struct FairQueues {
         self.queues[run.queue].clock += Double(run.seats) * (seconds - Self.secondsExpected)
     }
 
-    /// Forgets a request that waits; false when it does not.
+    /// Removes a waiting request; returns false if it is not waiting.
     mutating func remove(_ id: UInt64) -> Bool {
         for index in self.queues.indices {
             guard let place = self.queues[index].waiting.firstIndex(where: { $0.id == id }) else { continue }

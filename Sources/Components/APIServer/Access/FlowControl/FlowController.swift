@@ -2,8 +2,8 @@ internal import Core
 internal import KubernetesAPI
 internal import Synchronization
 
-/// Priority and fairness: lets requests run, wait or go, by the flow schemas and priority levels of the cluster.
-/// State: `Mutex`; who waits is told after its release.
+/// API Priority and Fairness: runs, queues or rejects requests according to the cluster's FlowSchemas and priority
+/// levels. State: `Mutex`; waiting requests are resumed after the lock is released.
 final class FlowController: Sendable {
     private static let sweepInterval = Duration.milliseconds(250)
 
@@ -33,7 +33,7 @@ final class FlowController: Sendable {
 
     private var now: Duration { self.clock.steady() - self.start }
 
-    /// Keeps up with the objects, and refuses what has waited too long, until the task is cancelled.
+    /// Follows the flow control objects and rejects requests that have waited too long, until the task is cancelled.
     func run() async {
         await withDiscardingTaskGroup { group in
             group.addTask { await self.schemas.run() }
@@ -58,8 +58,8 @@ final class FlowController: Sendable {
         try await self.levels.waitUntilFilled()
     }
 
-    /// Returns when the request may run; nil where no flow schema matches it. Throws `FlowRefused` when there is too
-    /// much to do, and `CancellationError` when nobody waits for the answer any more.
+    /// Waits until the request may run, and returns its ticket; nil if no FlowSchema matches. Throws `FlowRefused` if
+    /// the server is overloaded, and `CancellationError` if the request is cancelled while it waits.
     func enter(_ request: ServerRequest, seats: Int) async throws -> FlowTicket? {
         let now = self.now
         let (answer, wakes) = self.state.withLock { state in
@@ -79,7 +79,7 @@ final class FlowController: Sendable {
         }
     }
 
-    /// The request is over.
+    /// Releases the seats of a finished request.
     func leave(_ ticket: FlowTicket) {
         let now = self.now
         Self.tell(self.state.withLock { $0.leave(ticket.id, now: now) })
@@ -112,7 +112,7 @@ final class FlowController: Sendable {
         Self.tell(self.state.withLock { self.refresh(&$0, now: now) + $0.expire(now: now) })
     }
 
-    /// Takes the objects as they are now, if they have changed.
+    /// Reconfigures the state if the FlowSchemas or priority levels have changed.
     private func refresh(_ state: inout FlowState, now: Duration) -> [FlowState.Wake] {
         let generations = (self.schemas.generation, self.levels.generation)
         guard generations != state.generations else { return [] }

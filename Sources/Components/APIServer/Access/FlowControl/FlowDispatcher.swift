@@ -1,7 +1,7 @@
-/// Decides which requests run, which wait and which are refused. Time is an argument, and nothing is done but decided.
+/// Decides which requests run, which wait and which are rejected. It does no I/O, and the caller passes in the time.
 ///
-/// A level may always use its own seats. Beyond them it borrows what others would lend and do not use; a lender that
-/// comes back gets its own at once, though a borrower may still sit there for a moment.
+/// A level may always use its own seats. Beyond them it borrows the idle seats that other levels are willing to lend. A
+/// lender gets its own seats back at once, even if a borrower's request still occupies them for a moment.
 struct FlowDispatcher {
     /// The reason for rejecting a request, as labeled in metrics.
     enum Refusal: String, Hashable, Sendable {
@@ -23,7 +23,7 @@ struct FlowDispatcher {
         var flow: UInt64
         /// The number of seats the request occupies.
         var seats: Int
-        /// Until when it may wait.
+        /// The time until which the request may wait.
         var deadline: Duration
     }
 
@@ -31,7 +31,7 @@ struct FlowDispatcher {
     struct Level {
         var configuration: PriorityLevel
         var queues: FairQueues
-        /// The seats that are its own.
+        /// The level's nominal seats, without borrowing.
         var seats = 0
         var usedSeats = 0
         var running = 0
@@ -46,7 +46,7 @@ struct FlowDispatcher {
     private(set) var levels: [String: Level] = [:]
     private var placed: [UInt64: (level: String, seats: Int)] = [:]
 
-    /// Takes new levels; what runs and waits goes on. Returns what starts now.
+    /// Replaces the priority levels, keeping running and waiting requests. Returns the requests that start now.
     mutating func configure(_ configurations: [PriorityLevel], totalSeats: Int, now: Duration) -> [UInt64] {
         let shares = configurations.reduce(0) { $0 + $1.shares }
         let names = Set(configurations.map(\.name))
@@ -68,7 +68,7 @@ struct FlowDispatcher {
         return self.startAll(now: now)
     }
 
-    /// A request has come. Returns also which others start now.
+    /// Decides on a new request. Also returns the other requests that start now.
     mutating func arrive(_ request: Arrival, now: Duration) -> (outcome: Outcome, started: [UInt64]) {
         guard let level = self.levels[request.level] else { return (.refused(.concurrencyLimit), []) }
         let seats = level.configuration.isExempt ? request.seats : max(1, min(request.seats, max(level.seats, 1)))
@@ -90,7 +90,7 @@ struct FlowDispatcher {
         return (started.contains(request.id) ? .starts : .waits, started.filter { $0 != request.id })
     }
 
-    /// A request that ran is over. Returns what starts now.
+    /// Records that a request has finished. Returns the requests that start now.
     mutating func finish(_ id: UInt64, now: Duration) -> [UInt64] {
         guard let place = self.placed.removeValue(forKey: id) else { return [] }
         self.levels[place.level]?.usedSeats -= place.seats
@@ -100,7 +100,7 @@ struct FlowDispatcher {
         return self.start(in: place.level, now: now) + self.startAll(now: now)
     }
 
-    /// A request that waits is given up. Returns what starts now.
+    /// Removes a waiting request that was cancelled. Returns the requests that start now.
     mutating func abandon(_ id: UInt64, level: String, now: Duration) -> [UInt64] {
         guard self.levels[level]?.queues.remove(id) == true else { return [] }
         self.dropEmpty()
@@ -135,7 +135,7 @@ struct FlowDispatcher {
     private func fits(_ seats: Int, in name: String) -> Bool {
         guard let level = self.levels[name] else { return false }
         let extra = level.usedSeats + seats - level.seats
-        // One request always runs, however small the level's part.
+        // A level may always run one request, however small its share.
         if extra <= 0 || level.running == 0 { return true }
         if let percent = level.configuration.borrowingPercent, extra > level.seats * percent / 100 { return false }
         var lent = 0

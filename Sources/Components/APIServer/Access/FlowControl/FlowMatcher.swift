@@ -37,7 +37,7 @@ struct FlowMatcher {
     }
 }
 
-/// A flow schema as requests are held against it, each of them under the lock of all.
+/// A FlowSchema prepared for fast matching, because every request is matched under the shared lock.
 private struct Schema {
     var name: String
     var uid: String

@@ -1,5 +1,5 @@
-/// The server does too much already; the client may try again in a second.
+/// The error for a request rejected because the server is overloaded; the client may retry in a second.
 struct FlowRefused: Error {
-    /// Nil where no flow schema has a say: the limit of all requests was reached.
+    /// The request's ticket; nil if the overall request limit, not a FlowSchema, caused the rejection.
     var ticket: FlowTicket?
 }

@@ -1,13 +1,13 @@
 /// The state under a `FlowController`'s lock: the dispatcher and the waiting requests.
 struct FlowState {
-    /// A request that is told, once the lock is released, what became of it.
+    /// A waiting request and its result, to be resumed once the lock is released.
     struct Wake {
         var continuation: CheckedContinuation<Void, any Error>
         var result: Result<Void, any Error>
     }
 
     private enum Waiter {
-        /// It was told to wait and has not lain down yet.
+        /// The request was queued but has not suspended yet.
         case coming
         case suspended(CheckedContinuation<Void, any Error>)
         case decided(Result<Void, any Error>)
@@ -37,7 +37,7 @@ struct FlowState {
     /// True while a request is queued.
     var hasWaiting: Bool { !self.waiting.isEmpty }
 
-    /// Takes the objects as they are now.
+    /// Applies the current FlowSchemas and priority levels. Returns the requests to resume.
     mutating func configure(
         _ matcher: FlowMatcher,
         _ levels: [PriorityLevel],
@@ -82,7 +82,7 @@ struct FlowState {
         self.decide(self.dispatcher.finish(id, now: now), .success(()), now: now)
     }
 
-    /// Lays a request down that was told to wait; returns what became of it if that is known already.
+    /// Stores the continuation of a queued request, or returns the request's result if it is already decided.
     mutating func suspend(
         _ id: UInt64,
         _ continuation: CheckedContinuation<Void, any Error>
@@ -95,7 +95,7 @@ struct FlowState {
         return nil
     }
 
-    /// A request that waits is given up; one that was told to start meanwhile is left alone.
+    /// Cancels a waiting request, unless it has been started in the meantime.
     mutating func abandon(_ id: UInt64, now: Duration) -> [Wake] {
         guard let place = self.waiting[id] else { return [] }
         if case .decided = place.waiter { return [] }
@@ -105,7 +105,7 @@ struct FlowState {
             + self.decide(started, .success(()), now: now)
     }
 
-    /// Refuses what has waited too long.
+    /// Rejects the requests that have waited too long.
     mutating func expire(now: Duration) -> [Wake] {
         let expired = self.dispatcher.expire(now: now)
         for id in expired {

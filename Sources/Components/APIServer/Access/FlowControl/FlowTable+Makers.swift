@@ -13,7 +13,7 @@ extension FlowTable {
         }
     }
 
-    /// - Parameter queues: 0: what does not fit is refused at once.
+    /// - Parameter queues: the number of queues; with 0, excess requests are rejected at once.
     static func limited(
         _ name: String,
         shares: Int32,
@@ -37,7 +37,7 @@ extension FlowTable {
         }
     }
 
-    /// - Parameter paths: verbs and URLs outside of the API, where it is about any.
+    /// - Parameter paths: the verbs and non-resource URLs that the schema matches, if any.
     static func schema(
         _ name: String,
         level: String,

@@ -3,9 +3,9 @@ internal import Wire
 
 /// The flow schemas and priority levels that every cluster has.
 enum FlowTable {
-    /// Kept as they are, whatever users make of them.
+    /// The names of the mandatory objects, whose changes by users are always reverted.
     static let mandatory: Set<String> = ["exempt", "catch-all"]
-    /// On objects that follow this table until somebody says that they shall not.
+    /// The annotation that keeps an object in sync with this table until a user turns it off.
     static let autoupdate = "apf.kubernetes.io/autoupdate-spec"
 
     private static let everybody = [Self.group("system:unauthenticated"), Self.group("system:authenticated")]

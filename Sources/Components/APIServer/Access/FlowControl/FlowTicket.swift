@@ -1,4 +1,4 @@
-/// A place among the running requests, to be given back.
+/// A request's claim on seats, which must be released when the request ends.
 struct FlowTicket: Sendable {
     var id: UInt64
     var schemaUID: String

@@ -14,20 +14,20 @@ final class ObjectCounts: Sendable {
         self.stored = stored
     }
 
-    /// 0 where nothing is known.
+    /// Returns the number of objects of a resource, or 0 if it is unknown.
     func count(of resource: GroupResource) -> Int { self.counts.withLock { $0[resource] ?? 0 } }
 
     /// The known counts of all resources.
     var all: [GroupResource: Int] { self.counts.withLock { $0 } }
 
-    /// Looks now and then until the task is cancelled.
+    /// Polls the counts periodically until the task is cancelled.
     func run() async {
         repeat {
             await self.look()
         } while (try? await self.stored.clock.tick(every: Self.interval)) != nil
     }
 
-    /// Looks now.
+    /// Polls the counts once.
     func look() async {
         var seen: Set<String> = []
         for group in self.stored.resources.groups {

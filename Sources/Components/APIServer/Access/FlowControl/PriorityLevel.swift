@@ -1,12 +1,12 @@
 internal import KubernetesAPI
 
-/// A priority level as its object says.
+/// The settings of a PriorityLevelConfiguration.
 struct PriorityLevel: Hashable, Sendable {
     var name: String
     var uid = ""
-    /// Its requests run at once, whatever else runs.
+    /// True if the level's requests always run at once.
     var isExempt = false
-    /// Its part of the server's seats, relative to the others'.
+    /// The level's share of the server's seats, relative to the other levels.
     var shares = 0
     /// The percentage of its seats that other levels may borrow while they are idle.
     var lendablePercent = 0
@@ -39,7 +39,7 @@ struct PriorityLevel: Hashable, Sendable {
         }
     }
 
-    /// The seats that are its own, of so many that are given to so many shares.
+    /// Returns the level's nominal seats: its share of `total` seats, out of `all` shares, rounded up.
     func seats(of total: Int, shares all: Int) -> Int {
         guard all > 0, self.shares > 0 else { return 0 }
         return (total * self.shares + all - 1) / all

@@ -28,7 +28,7 @@ struct QueryParameters: Hashable, Sendable {
     /// A flag, as Kubernetes reads one: given and neither `false`, in whatever case, nor `0`.
     func flag(_ name: String) -> Bool { self.optionalFlag(name) ?? false }
 
-    /// A flag that may also be left open; nil where it is not given.
+    /// Returns an optional flag; nil if it is not given.
     func optionalFlag(_ name: String) -> Bool? {
         guard let value = self.values[name]?.first else { return nil }
         return value != "0" && value.lowercased() != "false"

@@ -14,7 +14,7 @@ struct RequestInfo: Hashable, Sendable {
     var subresource = ""
     /// The object, "" for a collection.
     var name = ""
-    /// The verb is a watch because the path says so: the deprecated form, which old clients still use.
+    /// True if the path itself asks for a watch: the deprecated form, which old clients still use.
     var isWatchPath = false
     /// Path segments after the subresource: of proxied requests the rest of the path.
     var remainder: [String] = []
@@ -43,12 +43,12 @@ struct RequestInfo: Hashable, Sendable {
         self.refineVerb(query)
     }
 
-    /// The answer may take as long as its client wants.
+    /// True for requests that may stay open for as long as the client wants.
     var isLongRunning: Bool {
         self.verb == "watch" || ["log", "exec", "attach", "portforward", "proxy"].contains(self.subresource)
     }
 
-    /// The selectors of the query count for who may do it.
+    /// True if the query's selectors are part of the authorization decision.
     var takesSelectors: Bool {
         !self.isWatchPath && ["list", "watch", "deletecollection"].contains(self.verb)
     }

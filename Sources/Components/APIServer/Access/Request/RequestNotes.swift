@@ -10,7 +10,7 @@ final class RequestNotes: Sendable {
         var audit: AuditRecord?
     }
 
-    /// By what the request is known in the audit log.
+    /// The request's ID in the audit log.
     let auditID: String
     private let state = Mutex(State())
 
@@ -25,7 +25,7 @@ final class RequestNotes: Sendable {
         self.state.withLock { $0.audit = record }
     }
 
-    /// In the order in which they were first noted.
+    /// The warnings, in the order in which they were first added.
     var warnings: [String] { self.state.withLock { $0.warnings } }
     var annotations: [String: String] { self.state.withLock { $0.annotations } }
 

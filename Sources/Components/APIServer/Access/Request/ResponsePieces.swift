@@ -1,7 +1,7 @@
 internal import NIOCore
 
-/// An answer too large to be in memory at once: it is made piece by piece, as fast as the client takes it.
+/// A response body too large to hold in memory. It is produced piece by piece, as fast as the client reads it.
 protocol ResponsePieces: Sendable {
-    /// The next piece; nil after the last. What it throws breaks the answer off.
+    /// Returns the next piece, or nil after the last. Throwing aborts the response.
     mutating func next() async throws -> ByteBuffer?
 }

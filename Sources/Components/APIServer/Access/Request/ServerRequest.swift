@@ -2,7 +2,7 @@ internal import Core
 internal import NIOCore
 internal import Transport
 
-/// A request on its way through the server, apart from how it came.
+/// A request on its way through the server, independent of its transport.
 struct ServerRequest: Sendable {
     var method: String
     /// Path and query as sent.

@@ -1,33 +1,33 @@
 internal import NIOCore
 internal import Transport
 
-/// The answer to a request, apart from how it goes out.
+/// The response to a request, independent of its transport.
 struct ServerResponse: Sendable {
     enum Body: Sendable {
         case whole(ByteBuffer)
-        /// Too large to be in memory at once, but of an end that is known when it begins.
+        /// A finite body that is too large to hold in memory.
         case pieces(any ResponsePieces)
-        /// Written piece by piece once the head is out.
+        /// A stream that is written piece by piece after the headers are sent.
         case stream(StreamContent, @Sendable (any ResponseStream) async throws -> Void)
-        /// The whole exchange is in another's hands, head included. Throws only before anything was answered.
-        /// Returns the status code that was sent.
+        /// A closure handles the whole exchange, including the headers, and returns the status code that it sent. It
+        /// throws only before anything was sent.
         case forwarded(@Sendable (HTTPServerRequest, HTTPResponseWriter) async throws -> Int)
     }
 
     /// The kind of content in a stream's chunks.
     enum StreamContent: Sendable {
-        /// Each is an event in a line of text.
+        /// Each chunk is an event as a line of text.
         case textEvents
-        /// Each is an event in protobuf with its length before it.
+        /// Each chunk is a length-prefixed protobuf event.
         case binaryEvents
-        /// They say nothing by their bounds.
+        /// The chunks are plain bytes whose boundaries have no meaning.
         case bytes
     }
 
     var status: Int
     var headers: HTTPHeaders
     var body: Body
-    /// The request's place, which it keeps until the body is sent.
+    /// The request's flow control ticket, which is held until the body is sent.
     var ticket: FlowTicket?
 
     init(status: Int = 200, headers: HTTPHeaders = [:], body: Body) {
@@ -45,10 +45,10 @@ struct ServerResponse: Sendable {
     }
 }
 
-/// Takes the pieces of an answer.
+/// The destination of a streamed response.
 protocol ResponseStream: Sendable {
     /// Suspends while the peer is too far behind.
     func write(_ bytes: ByteBuffer) async throws
-    /// Cancels the answering task after `timeout`; what was written until then is a whole answer.
+    /// Cancels the responding task after `timeout`; the response then ends normally with what was written.
     func cancel(after timeout: Duration)
 }

@@ -2,7 +2,7 @@ internal import Identity
 internal import KubernetesAPI
 internal import Wire
 
-/// Nobody becomes an administrator by asking for a client certificate.
+/// The CertificateSubjectRestriction admission plugin: nobody may become an administrator through a client CSR.
 struct CertificateSubjectRestriction: AdmissionStep {
     private static let signer = "kubernetes.io/kube-apiserver-client"
 

@@ -13,11 +13,11 @@ package struct EventLimit: Hashable, Sendable {
 
     /// The limit type: the key by which events share a bucket.
     package var kind: Kind
-    /// Events a second in the long run.
+    /// The sustained rate, in events per second.
     package var rate: Int
-    /// Events at once.
+    /// The maximum burst of events.
     package var burst: Int
-    /// Buckets that are remembered, the most recently used.
+    /// The number of most recently used buckets that are kept.
     package var bucketsMax = 4096
 }
 

@@ -7,10 +7,10 @@ internal import Wire
 final class EventRateLimit: AdmissionStep {
     private let limits: [EventLimit]
     private let clock: any WallClock
-    /// One for each limit.
+    /// The token buckets of each limit.
     private let buckets: Mutex<[TokenBuckets]>
 
-    /// - Throws: where there is no limit: the plugin is switched on and not told what to do.
+    /// - Throws: if the plugin is enabled without any limit.
     init(_ limits: [EventLimit], clock: any WallClock) throws {
         guard !limits.isEmpty else {
             throw ConfigurationError(

@@ -7,11 +7,11 @@ struct TokenBuckets {
         var filled: Instant
     }
 
-    /// Tokens a second.
+    /// The refill rate, in tokens per second.
     let rate: Int
-    /// Tokens that a bucket holds.
+    /// The capacity of a bucket, in tokens.
     let size: Int
-    /// The most recently used buckets, at least so many, are remembered.
+    /// The minimum number of most recently used buckets that are kept.
     let countMax: Int
     // Two generations: when the first is full the second is dropped, so that no use of a bucket costs a search.
     private var recent: TextMap<Bucket> = [:]
@@ -23,7 +23,7 @@ struct TokenBuckets {
         self.countMax = countMax
     }
 
-    /// Buckets that are remembered.
+    /// The number of buckets that are kept.
     var count: Int { self.recent.count + self.older.count }
 
     /// Takes a token out of a bucket; false where there is none.

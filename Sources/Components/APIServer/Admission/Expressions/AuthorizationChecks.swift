@@ -4,7 +4,7 @@ internal import Synchronization
 /// authorizer may have to call out: an unanswered check aborts the evaluation, which is repeated once the decision
 /// arrives.
 final class AuthorizationChecks: Sendable {
-    /// An answer, or why there is none.
+    /// An authorization decision, or the error that prevented one.
     struct Answer: Sendable {
         var decision: AuthorizationDecision
         var error: String?
@@ -22,7 +22,7 @@ final class AuthorizationChecks: Sendable {
         self.authorizer = authorizer
     }
 
-    /// The answer; nil while it is not there, and then it is fetched next.
+    /// Returns the decision; if it is not known yet, returns nil and queues the request for `fetch()`.
     func answer(_ request: AuthorizationRequest) -> Answer? {
         self.state.withLock { state in
             if let answer = state.answers[request] { return answer }
@@ -31,7 +31,7 @@ final class AuthorizationChecks: Sendable {
         }
     }
 
-    /// Fetches what was asked for.
+    /// Fetches the decisions for the queued requests.
     func fetch() async throws {
         let open = self.state.withLock { state in
             defer { state.open = [] }

@@ -2,7 +2,7 @@ internal import CEL
 
 /// The remaining CEL cost budget shared by the expressions of one policy or one set of conditions.
 struct ExpressionBudget: Sendable {
-    /// Nothing is left.
+    /// The error thrown when the budget is exhausted.
     struct Spent: Error {
         static let text =
             "validation failed due to running out of cost budget, no further validation rules will be run"

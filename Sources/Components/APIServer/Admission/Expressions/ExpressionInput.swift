@@ -49,14 +49,14 @@ struct ExpressionInput: Sendable {
         return namespace
     }
 
-    /// With one more variable.
+    /// Returns a copy with one more variable.
     func adding(_ name: String, _ value: CELValue) -> ExpressionInput {
         var input = self
         input.values[name] = value
         return input
     }
 
-    /// Evaluates a program, as often as it takes until all that it asks the authorizer is answered.
+    /// Evaluates a program, repeating the evaluation until all of its authorization checks are answered.
     func evaluate(_ program: CELProgram) async throws -> CELOutcome {
         while true {
             let outcome = program.evaluate(self.values)

@@ -8,7 +8,7 @@ struct MatchConditions: Sendable {
     enum Outcome: Equatable {
         case matches
         case doesNotMatch
-        /// They cannot be told, and the write must not pass for that.
+        /// The conditions could not be evaluated, so the write must be rejected.
         case failed(String)
     }
 
@@ -18,7 +18,7 @@ struct MatchConditions: Sendable {
     let ignoresFailures: Bool
     let programs: ProgramCache
 
-    /// One condition that does not hold decides, whatever the others come to.
+    /// Evaluates the conditions. One false condition means no match, even if others fail to evaluate.
     func evaluate(_ input: ExpressionInput) async throws -> Outcome {
         var budget = ExpressionBudget(CELProgram.matchCostLimit)
         var failures: [String] = []

@@ -6,7 +6,7 @@ internal import Synchronization
 final class ProgramCache: Sendable {
     typealias Compiled = Result<CELProgram, AdmissionCompiler.Fault>
 
-    /// More texts than configurations would hold at one time; then all are compiled anew.
+    /// The cache's capacity, more than configurations normally hold. When it is exceeded, the cache is cleared.
     private static let programsMax = 2_000
 
     private struct Key: Hashable {

@@ -1,7 +1,7 @@
 internal import KubernetesAPI
 internal import Wire
 
-/// Holds amounts against one item of a limit range; says what is wrong in Kubernetes' words.
+/// Checks amounts against one item of a LimitRange, and reports violations in Kubernetes' wording.
 struct LimitRangeCheck {
     private let item: CoreV1.LimitRangeItem
 

@@ -1,8 +1,8 @@
 internal import KubernetesAPI
 internal import Wire
 
-/// Holds containers, pods and volume claims within the limit ranges of their namespace, and fills in the requests and
-/// limits that those give containers which name none.
+/// The LimitRanger admission plugin: enforces a namespace's LimitRanges on containers, pods and PVCs, and fills in the
+/// default requests and limits of containers.
 struct LimitRanger: AdmissionStep {
     private static let annotation = "kubernetes.io/limit-ranger"
 
@@ -64,7 +64,7 @@ struct LimitRanger: AdmissionStep {
         pod.metadata.annotations[Self.annotation] = "LimitRanger plugin set: " + notes.joined(separator: "; ")
     }
 
-    /// Tells what it filled in.
+    /// Fills in a container's missing requests and limits, and returns descriptions of what was added.
     private static func fill(
         _ container: inout CoreV1.Container,
         requests: [String: Resource.Quantity],

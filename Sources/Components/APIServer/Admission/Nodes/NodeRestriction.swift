@@ -73,7 +73,7 @@ struct NodeRestriction: AdmissionStep {
         }
     }
 
-    /// Of what is asked of pods a node only asks for the eviction of its own.
+    /// Admits a node's request to a subresource with its own kind: the node may only evict its own pods.
     private func admitPart(_ quoted: String, node: String, attributes: AdmissionAttributes) async throws {
         guard attributes.subresource == "eviction" else { throw Self.unexpected(attributes) }
         let (namespace, name) = (attributes.namespace, attributes.name)
@@ -155,7 +155,7 @@ struct NodeRestriction: AdmissionStep {
         }
     }
 
-    /// A kind of object that the pod would let its node read.
+    /// Names a kind of object that the pod references, and so would let its node read; nil if there is none.
     private static func referenceKind(_ spec: CoreV1.PodSpec) -> String? {
         if !spec.serviceAccountName.isEmpty { return "a service account" }
         let references = PodReferences(spec)

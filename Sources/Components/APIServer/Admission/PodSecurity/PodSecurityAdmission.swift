@@ -1,8 +1,8 @@
 internal import KubernetesAPI
 internal import Wire
 
-/// Holds pods to the level that the labels of their namespace ask for (KEP-2579): refuses, warns, and notes for the
-/// audit log. Of kinds that make pods it only warns.
+/// The PodSecurity admission plugin: enforces, warns and audits at the levels in a namespace's labels (KEP-2579).
+/// Workloads with pod templates are never rejected.
 struct PodSecurityAdmission: AdmissionStep {
     private static let podsMax = 3000
     private static let seccompAnnotation = "seccomp.security.alpha.kubernetes.io/"
@@ -68,7 +68,8 @@ struct PodSecurityAdmission: AdmissionStep {
         }
     }
 
-    /// Labels must be readable; who makes a namespace stricter is told which of its pods are not up to that.
+    /// Validates a namespace's Pod Security labels. If they become stricter, warns of the existing pods that violate
+    /// them.
     private func checkNamespace(_ attributes: AdmissionAttributes) async throws {
         let namespace = CoreV1.Namespace(underlying: attributes.object)
         let policy = self.policy(of: namespace)

@@ -155,7 +155,7 @@ extension PodSecurityChecks {
         )
     }
 
-    /// A profile that is set must not be the one that lets everything through.
+    /// Checks that no seccomp profile is set to `Unconfined`.
     static func seccompType(_ pod: PodUnderCheck) -> PodSecurityViolation? {
         var bad: TextSet = []
         func isBad(_ profile: CoreV1.SeccompProfile?) -> Bool {

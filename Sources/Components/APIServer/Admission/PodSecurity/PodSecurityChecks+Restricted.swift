@@ -88,7 +88,7 @@ extension PodSecurityChecks {
         return PodSecurityViolation(reason: "runAsUser=0", detail: "\(setters) must not set runAsUser=0")
     }
 
-    /// A profile must be set, by the pod or by each container.
+    /// Checks that a seccomp profile is set, by the pod or by each container.
     static func seccompProfile(_ pod: PodUnderCheck, _ level: PodSecurityLevel) -> PodSecurityViolation? {
         if level.isAtLeast(25), pod.isWindows { return nil }
         if let violation = Self.seccompType(pod) { return violation }

@@ -1,4 +1,4 @@
-/// The checks of the Pod Security Standards, in the order in which their violations are told.
+/// The checks of the Pod Security Standards, in the order in which their violations are reported.
 enum PodSecurityChecks {
     /// The pod's violations of a level; empty when the level allows it.
     static func violations(_ pod: PodUnderCheck, _ level: PodSecurityLevel) -> [PodSecurityViolation] {

@@ -1,7 +1,7 @@
 /// Exemptions from the Pod Security Standards.
 struct PodSecurityExemptions: Hashable, Sendable {
     var usernames: TextSet = []
-    /// Runtime classes of pods.
+    /// The exempt RuntimeClass names.
     var runtimeClasses: TextSet = []
     var namespaces: TextSet = []
 }

@@ -12,10 +12,10 @@ struct PodSecurityPolicy: Hashable, Sendable {
     var enforce = PodSecurityLevel.privileged
     var audit = PodSecurityLevel.privileged
     var warn = PodSecurityLevel.privileged
-    /// Labels that say nothing that can be understood. An unreadable level is enforced as the strictest.
+    /// The errors of labels that cannot be parsed. An invalid level is enforced as the strictest.
     private(set) var errors: [FieldError] = []
 
-    /// Everything goes.
+    /// Creates a policy that allows everything.
     init() {}
 
     init(labels: [String: String], defaults: PodSecurityPolicy) {
@@ -23,7 +23,7 @@ struct PodSecurityPolicy: Hashable, Sendable {
         let enforces = self.read(labels, ("enforce", \.enforce), onError: .restricted)
         self.read(labels, ("audit", \.audit), onError: .privileged)
         self.read(labels, ("warn", \.warn), onError: .privileged)
-        // Who enforces a level wants to hear of what makes pods that are not up to it.
+        // Without a warn label, the enforced level also warns, so that users hear of workloads that violate it.
         guard enforces, labels[Self.prefix + "warn"] == nil, self.enforce.name > self.warn.name else { return }
         self.warn.name = self.enforce.name
         if labels[Self.prefix + "warn-version"] == nil { self.warn.minor = self.enforce.minor }
@@ -49,7 +49,7 @@ struct PodSecurityPolicy: Hashable, Sendable {
         }
     }
 
-    /// - Returns: whether there is a level that can be understood.
+    /// Reads the level and version labels of one mode. Returns true if they name a valid level.
     @discardableResult
     private mutating func read(_ labels: [String: String], _ mode: Mode, onError: PodSecurityLevel.Name) -> Bool {
         let (name, version) = (Self.prefix + mode.name, Self.prefix + mode.name + "-version")

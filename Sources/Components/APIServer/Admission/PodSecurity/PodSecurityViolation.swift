@@ -8,7 +8,7 @@ struct PodSecurityViolation: Hashable, Sendable {
         violations.map { $0.detail.isEmpty ? $0.reason : "\($0.reason) (\($0.detail))" }.joined(separator: ", ")
     }
 
-    /// Only the reasons: what is told of many pods.
+    /// Joins only the reasons of violations, for warnings about many pods.
     static func reasons(_ violations: [PodSecurityViolation]) -> String {
         violations.map(\.reason).joined(separator: ", ")
     }

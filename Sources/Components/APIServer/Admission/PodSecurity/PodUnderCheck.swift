@@ -35,7 +35,7 @@ struct PodUnderCheck {
         self.containers.filter(test).map(\.name)
     }
 
-    /// `container "a"`, `containers "a", "b"`
+    /// Formats container names for a message: `container "a"` or `containers "a", "b"`.
     static func containers(_ names: [String]) -> String {
         "\(Self.plural("container", names.count)) \(Self.quoted(names))"
     }

@@ -4,7 +4,7 @@ internal import KubernetesAPI
 
 /// The evaluation of a ValidatingAdmissionPolicy against a write, with one parameter object.
 struct PolicyEvaluation: Sendable {
-    /// A longer message of an expression is not shown.
+    /// The maximum length of a `messageExpression` result; a longer one is not shown.
     private static let messageMax = 5 * 1024
 
     let policy: CompiledPolicy
@@ -15,7 +15,8 @@ struct PolicyEvaluation: Sendable {
         var refusals: [PolicyRefusal] = []
         /// Values for the audit log, by key.
         var annotations: [(key: String, value: String)] = []
-        /// Annotations that cannot be told, which refuse the write whatever the binding's actions.
+        /// The errors of audit annotations that could not be evaluated. They deny the write whatever the binding's
+        /// actions.
         var annotationFaults: [String] = []
     }
 
@@ -113,7 +114,7 @@ struct PolicyEvaluation: Sendable {
             self.input = policy.variables.isEmpty ? input : input.adding("variables", .object(self.variables))
         }
 
-        /// - Throws: `ExpressionBudget.Spent`, or what ends the request.
+        /// - Throws: `ExpressionBudget.Spent`, or an error that aborts the request.
         mutating func value(
             _ program: CompiledPolicy.Compiled,
             _ text: String
@@ -131,7 +132,7 @@ struct PolicyEvaluation: Sendable {
 }
 
 extension String {
-    /// Without white space at both ends.
+    /// The string without leading and trailing white space.
     fileprivate var withoutOuterBlanks: String {
         let start = self.drop(while: \.isWhitespace)
         return start.lastIndex { !$0.isWhitespace }.map { String(start[...$0]) } ?? ""

@@ -3,7 +3,7 @@ internal import CEL
 internal import KubernetesAPI
 internal import Wire
 
-/// Finds the objects that bindings give to policies.
+/// Resolves the parameter objects that bindings pass to policies.
 struct PolicyParameters: Sendable {
     /// An error resolving the parameters, in Kubernetes' wording.
     struct Fault: Error {
@@ -25,8 +25,7 @@ struct PolicyParameters: Sendable {
         return codec
     }
 
-    /// The parameters with which a binding has a policy evaluated; one that is null where the policy, or the binding,
-    /// has none.
+    /// Returns the parameters to evaluate a policy with; a single null if the policy or the binding has none.
     func values(
         _ codec: StorageCodec?,
         binding: AdmissionRegistrationV1.ValidatingAdmissionPolicyBinding,

@@ -3,13 +3,13 @@ internal import Wire
 
 /// A policy's denial of a write, with the reason.
 struct PolicyRefusal: Sendable {
-    /// Nil: the reason of what is no valid object.
+    /// The status reason; nil means `Invalid`.
     var reason: String?
     var message: String
-    /// The place of the validation in its policy.
+    /// The index of the validation in its policy.
     var index = 0
 
-    /// The answer to the write.
+    /// Returns the error that the client gets.
     func error(
         _ policy: String,
         binding: String?,

@@ -9,7 +9,7 @@ final class PolicyVariables: CELObject {
 
     private struct State {
         var values: [String: Result<CELValue, CELEvaluationError>] = [:]
-        /// Being evaluated, so that one of the same name as itself does not ask for itself.
+        /// The variables being evaluated, tracked so that one that refers to itself does not recurse.
         var begun: Set<String> = []
         var cost: UInt64 = 0
     }

@@ -4,13 +4,12 @@ internal import KubernetesAPI
 internal import Synchronization
 internal import Wire
 
-/// Has policies and their bindings refuse writes, warn of them, or note them for the audit log
-/// (ValidatingAdmissionPolicy).
+/// The ValidatingAdmissionPolicy plugin: evaluates policies and their bindings to deny, warn of or audit writes.
 struct ValidatingPolicies: AdmissionStep {
     private typealias Binding = AdmissionRegistrationV1.ValidatingAdmissionPolicyBinding
 
     private static let failureKey = "validation.policy.admission.k8s.io/validation_failure"
-    /// A longer value is cut in the audit log.
+    /// The maximum length of an audit annotation's value; a longer one is truncated.
     private static let annotationMax = 10 * 1024
 
     let policies: ObjectMirror<AdmissionRegistrationV1.ValidatingAdmissionPolicy>
@@ -145,7 +144,7 @@ struct ValidatingPolicies: AdmissionStep {
         return ExpressionInput(attributes, as: definition, namespace: namespace, checks: checks)
     }
 
-    /// Does with refusals what the binding says; the first that is to refuse the write.
+    /// Applies the binding's `validationActions` to the failed validations. Returns the first denial, if any.
     private static func act(
         on outcome: PolicyEvaluation.Outcome,
         policy: String,
@@ -194,11 +193,11 @@ struct ValidatingPolicies: AdmissionStep {
 }
 
 extension ValidatingPolicies {
-    /// Policies as they were compiled, until they change.
+    /// A cache of compiled policies, each kept until the policy changes.
     final class PolicyCache: Sendable {
         private let compiled = Mutex<[String: CompiledPolicy]>([:])
 
-        /// The policies of a list, compiled; what is kept of others is dropped.
+        /// Returns the policies compiled and sorted by name, and evicts all others from the cache.
         func all(_ policies: [AdmissionRegistrationV1.ValidatingAdmissionPolicy]) -> [CompiledPolicy] {
             let known = self.compiled.withLock { $0 }
             var current: [String: CompiledPolicy] = [:]

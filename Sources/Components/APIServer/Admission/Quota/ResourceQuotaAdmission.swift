@@ -2,10 +2,10 @@ internal import Core
 internal import KubernetesAPI
 internal import Wire
 
-/// Charges the quotas of a namespace for what is put into it, and refuses what exceeds them.
+/// The ResourceQuota admission plugin: charges writes to the namespace's quotas, and rejects those that exceed them.
 ///
-/// A charge is one compare-and-swap of the quota's status, so that no two writes take the same rest. What is freed, the
-/// quota controller counts.
+/// A charge is one compare-and-swap of the quota's status, so that two writes cannot both take the remaining quota. The
+/// quota controller accounts for usage that is freed.
 struct ResourceQuotaAdmission: AdmissionStep {
     let stored: StoredObjects
     let clock: any WallClock
@@ -19,7 +19,7 @@ struct ResourceQuotaAdmission: AdmissionStep {
         for quota in quotas { try Self.checkCompleteness(quota, attributes) }
         let delta = self.delta(attributes).filter { !$0.value.isZero }
         guard !delta.isEmpty else { return }
-        // All are asked before any is charged.
+        // All quotas are checked before any is charged.
         for quota in quotas { _ = try Self.charged(quota, delta: delta, attributes: attributes) }
         guard !attributes.isDryRun else { return }
         for quota in quotas { try await self.charge(quota, delta: delta, attributes: &attributes) }
@@ -29,8 +29,7 @@ struct ResourceQuotaAdmission: AdmissionStep {
         for charge in attributes.quotaCharges { await self.giveBack(charge) }
     }
 
-    /// Services and claims may come to use more when they change, pods when they are resized; all others are counted
-    /// once.
+    /// True if the write can raise usage: a creation, an update of a Service or PVC, or the resize of a pod.
     private static func isCounted(_ attributes: AdmissionAttributes) -> Bool {
         if attributes.isResize { return true }
         guard attributes.subresource.isEmpty, attributes.definition.isNamespaced else { return false }
@@ -75,7 +74,7 @@ struct ResourceQuotaAdmission: AdmissionStep {
         return usage
     }
 
-    /// The quota with the charge on it; nil when none of it is this quota's business.
+    /// Returns the quota with the charge added; nil if the quota limits none of the charged resources.
     private static func charged(
         _ quota: CoreV1.ResourceQuota,
         delta: [String: Quantity],

@@ -2,8 +2,8 @@ internal import Identity
 internal import KubernetesAPI
 internal import Wire
 
-/// Puts the token of its service account into a secret of type `kubernetes.io/service-account-token`, so that it is
-/// there at once; of an account that there is not, the controller deletes the secret.
+/// Fills the token into a Secret of type `kubernetes.io/service-account-token`, so that it is available at once. If the
+/// service account does not exist, the controller deletes the Secret.
 struct AccountSecretTokens: AdmissionStep {
     private static let type = "kubernetes.io/service-account-token"
     private static let nameAnnotation = "kubernetes.io/service-account.name"
@@ -11,7 +11,7 @@ struct AccountSecretTokens: AdmissionStep {
 
     let stored: StoredObjects
     let key: ServiceAccountKey
-    /// By whom clients verify the server.
+    /// The CA bundle that clients verify the server with (PEM).
     let rootCAPEM: String
 
     func admit(_ attributes: inout AdmissionAttributes) async throws {

@@ -1,6 +1,6 @@
 internal import Core
 
-/// A range that cluster IPs come from: of 20 bits at most, such as `10.96.0.0/12`, as in Kubernetes.
+/// A Service CIDR, such as `10.96.0.0/12`. As in Kubernetes, it has at most 20 host bits.
 struct ClusterIPRange: Hashable, Sendable {
     private let range: CIDR
     let text: String
@@ -14,8 +14,8 @@ struct ClusterIPRange: Hashable, Sendable {
 
     var family: IPFamily { self.range.family }
 
-    /// The addresses that can be given out: never the network's own; of IPv4 not the broadcast address, of IPv6 none
-    /// beyond the first 65,536.
+    /// The number of addresses that can be allocated. It excludes the network address, the IPv4 broadcast address, and
+    /// IPv6 addresses beyond the first 65,536.
     var usableCount: Int {
         self.family == .ipv4 ? (1 << self.range.hostBits) - 2 : (1 << min(16, self.range.hostBits)) - 1
     }
@@ -23,7 +23,7 @@ struct ClusterIPRange: Hashable, Sendable {
     /// The text of a usable address.
     func address(at index: Int) -> String { self.range.address(at: index + 1)?.description ?? "" }
 
-    /// The place of an address among the usable ones; nil when it is none of them.
+    /// Returns the index of an address among the usable ones; nil if it is not one of them.
     func index(of text: String) -> Int? {
         guard let address = IPAddress(keepingMapped: text), let index = self.range.index(of: address) else {
             return nil

@@ -1,8 +1,8 @@
 internal import KubernetesAPI
 internal import Wire
 
-/// Refuses new external IPs: by them, whoever may write a service could take in traffic to any address
-/// (CVE-2020-8554). Those that a service has already stay.
+/// Rejects new `externalIPs`, with which anybody who may write a Service could intercept traffic to any address
+/// (CVE-2020-8554). A Service keeps the ones it already has.
 struct DenyServiceExternalIPs: AdmissionStep {
     func validate(_ attributes: inout AdmissionAttributes) async throws {
         guard attributes.operation != .delete, let service = attributes.object(as: CoreV1.Service.self) else { return }

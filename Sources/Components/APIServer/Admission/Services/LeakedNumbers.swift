@@ -1,12 +1,12 @@
-/// Finds numbers that are taken though nothing holds them: who asked for them gave up, or its server died. Pure.
+/// Finds leaked numbers: allocated but held by no Service, because a request was abandoned or its server died. Pure.
 struct LeakedNumbers: Sendable {
-    /// Looks in a row that must find a number so, as in Kubernetes (`numRepairsBeforeLeakCleanup`): until then it may
-    /// be that of a service that is being made.
+    /// The number of consecutive checks that must find a number unused, as in Kubernetes
+    /// (`numRepairsBeforeLeakCleanup`). Until then it may belong to a Service that is being created.
     static let looksMin = 3
 
     private var looks: [Int: Int] = [:]
 
-    /// Takes note of one look; returns the numbers that may be given out again.
+    /// Records one check, and returns the numbers that may be released.
     mutating func observe(taken: Set<Int>, held: Set<Int>) -> Set<Int> {
         let known = self.looks
         self.looks = Dictionary(uniqueKeysWithValues: taken.subtracting(held).map { ($0, (known[$0] ?? 0) + 1) })

@@ -2,7 +2,7 @@ internal import KubernetesAPI
 internal import Store
 internal import Wire
 
-/// Gives out the numbers of a range, each once, also when several servers share the store.
+/// Allocates the numbers of a range, each only once, even when several servers share the store.
 struct NumberAllocator: Sendable {
     enum Failure: Error {
         case taken
@@ -10,8 +10,8 @@ struct NumberAllocator: Sendable {
     }
 
     private static let attemptsMax = 64
-    /// Of a greater range the numbers beyond these are given out only on demand, or when all others are taken: the
-    /// stored object is as long as the highest number that is taken needs.
+    /// In a larger range, numbers beyond this count are allocated only on request or when all others are taken, because
+    /// the stored bitmap grows with the highest allocated number.
     private static let commonCount = 1 << 16
 
     let store: any KeyValueStore
@@ -20,11 +20,11 @@ struct NumberAllocator: Sendable {
     /// The `range` field of the stored object: a CIDR, or "30000-32767".
     let range: String
     let count: Int
-    /// Numbers below this one are given out only on demand, or when all others are taken.
+    /// Numbers below this one are allocated only on request, or when all others are taken.
     let reserved: Int
     let random: @Sendable () -> UInt64
 
-    /// Takes a number that nobody has.
+    /// Allocates any free number.
     func allocate(isDryRun: Bool = false) async throws -> Int {
         let span = UInt64(max(1, min(self.count, Self.commonCount) - self.reserved))
         let start = self.reserved + Int(self.random() % span)
@@ -35,7 +35,7 @@ struct NumberAllocator: Sendable {
         }
     }
 
-    /// Takes a certain number.
+    /// Allocates a specific number.
     func allocate(_ index: Int, isDryRun: Bool = false) async throws {
         try await self.change(isDryRun: isDryRun) { bitmap in
             guard !bitmap[index] else { throw Failure.taken }
@@ -43,12 +43,12 @@ struct NumberAllocator: Sendable {
         }
     }
 
-    /// Gives a number back.
+    /// Releases a number.
     func release(_ index: Int) async throws {
         try await self.change { $0[index] = false }
     }
 
-    /// Makes the stored range say that exactly `indices` are taken: what a server does when it starts.
+    /// Marks exactly `indices` as allocated in the stored range. A server does this when it starts.
     func repair(_ indices: Set<Int>) async throws {
         try await self.change { bitmap in
             bitmap = NumberBitmap(count: self.count)
@@ -56,8 +56,8 @@ struct NumberAllocator: Sendable {
         }
     }
 
-    /// Makes the stored range say what is held, also while numbers are given out: what is taken and not held may be
-    /// about to be, so that it is freed only after it has been found so for a while.
+    /// Repairs the stored range while allocations go on. A number that is allocated but not `held` may be about to be
+    /// used, so it is released only after several repairs have found it unused.
     func repair(_ held: Set<Int>, _ leaked: inout LeakedNumbers) async throws {
         let taken = try await self.change { $0.taken }
         let lost = leaked.observe(taken: taken, held: held)
@@ -91,7 +91,7 @@ struct NumberAllocator: Sendable {
     private func bitmap(of value: StoredValue?) throws -> NumberBitmap {
         guard let value else { return NumberBitmap(count: self.count) }
         let stored = try CoreV1.RangeAllocation(protobuf: try ObjectEnvelope(value.value).raw)
-        // Another range than before: what was taken of the old one means nothing.
+        // The range has changed, so the old allocations no longer apply.
         guard stored.range == self.range else { return NumberBitmap(count: self.count) }
         return NumberBitmap(bytes: stored.data, count: self.count)
     }

@@ -3,7 +3,7 @@ struct NumberBitmap: Hashable {
     private var bytes: [UInt8]
     let count: Int
 
-    /// The integer without the zeros that it begins with.
+    /// The integer without leading zero bytes.
     var stored: [UInt8] { Array(self.bytes.drop { $0 == 0 }) }
 
     init(bytes: [UInt8] = [], count: Int) {

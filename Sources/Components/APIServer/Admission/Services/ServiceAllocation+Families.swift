@@ -5,20 +5,20 @@ internal import KubernetesAPI
 extension ServiceAllocation {
     private static let singleStack = "SingleStack"
 
-    /// Settles `ipFamilyPolicy` and `ipFamilies`, by what the service says and what the cluster has.
+    /// Sets `ipFamilyPolicy` and `ipFamilies` from the Service's spec and the cluster's IP families.
     func setFamilies(of service: inout CoreV1.Service, old: CoreV1.ServiceSpec?) throws {
         let name = service.metadata.name
         func check(_ errors: [FieldError]) throws {
             guard errors.isEmpty else { throw StatusError.invalid(GroupKind(group: "", kind: "Service"), name, errors) }
         }
         var spec = service.spec
-        // Whoever makes the endpoints of such a service may give it some of either family.
+        // A headless Service without a selector may be given endpoints of either family.
         let isUnbound = spec.clusterIP == Self.none && spec.selector.isEmpty
         spec.ipFamilyPolicy = spec.ipFamilyPolicy ?? (isUnbound ? "RequireDualStack" : Self.singleStack)
         try check(spec.addressErrors)
         let isSingle = spec.ipFamilyPolicy == Self.singleStack
         if isSingle, let old {
-            // The policy alone gives up the second address.
+            // Changing only the policy to single-stack releases the second address.
             if spec.clusterIPs == old.clusterIPs { spec.clusterIPs = Array(spec.clusterIPs.prefix(1)) }
             if spec.ipFamilies == old.ipFamilies { spec.ipFamilies = Array(spec.ipFamilies.prefix(1)) }
         }
@@ -51,7 +51,7 @@ extension ServiceAllocation {
         }
     }
 
-    /// Adds the families of addresses that have none named; returns errors for those that the cluster lacks.
+    /// Fills in the IP family of each cluster IP that lacks one; returns errors for families that the cluster lacks.
     private func inferFamilies(_ spec: inout CoreV1.ServiceSpec) -> [FieldError] {
         var errors: [FieldError] = []
         for (index, address) in spec.clusterIPs.enumerated() where index >= spec.ipFamilies.count {

@@ -1,6 +1,6 @@
 internal import KubernetesAPI
 
-/// Ports that a service has on every node.
+/// The allocation of node ports.
 extension ServiceAllocation {
     func setNodePorts(
         _ service: inout CoreV1.Service,
@@ -37,7 +37,7 @@ extension ServiceAllocation {
         }
     }
 
-    /// The port at which load balancers ask a node whether it has endpoints of the service.
+    /// Sets the `healthCheckNodePort`, at which load balancers ask a node whether it has endpoints of the Service.
     func setHealthCheckPort(
         _ service: inout CoreV1.Service,
         old: CoreV1.Service?,
@@ -66,7 +66,7 @@ extension ServiceAllocation {
         throw StatusError.internalError("failed to allocate requested HealthCheck NodePort \(wanted): \(cause)")
     }
 
-    /// Takes a certain port; returns why it can not be had.
+    /// Allocates a specific node port. Returns the reason if that is not possible, and nil on success.
     private func take(_ port: Int32, _ attributes: inout AdmissionAttributes) async throws -> String? {
         guard self.ports.contains(Int(port)) else {
             let range = "\(self.ports.lowerBound)-\(self.ports.upperBound)"
@@ -82,7 +82,7 @@ extension ServiceAllocation {
         return nil
     }
 
-    /// Takes a port that nobody has.
+    /// Allocates any free node port.
     private func freePort(_ what: String, _ attributes: inout AdmissionAttributes) async throws -> Int32 {
         do {
             let number = try await self.portAllocator.allocate(isDryRun: attributes.isDryRun)

@@ -6,14 +6,14 @@ extension ServiceAllocation {
     /// Interval of the repair loop that compares allocations with Services; the same as in Kubernetes.
     private static let repairInterval = Duration.seconds(180)
 
-    /// Makes the ranges say exactly what services hold: before the first request is answered.
+    /// Sets the allocations to exactly what Services hold. It runs before the first request is served.
     func repair(from stored: StoredObjects) async throws {
         let held = try await self.held(stored)
         for pool in self.pools { try await pool.allocator.repair(held.addresses[pool.range.family] ?? []) }
         try await self.portAllocator.repair(held.ports)
     }
 
-    /// Compares the ranges with the services again and again, until the task is cancelled.
+    /// Periodically repairs the allocations from the Services, until the task is cancelled.
     func keepRepaired(from stored: StoredObjects, logger: Logger) async {
         var leaked = (addresses: self.pools.map { _ in LeakedNumbers() }, ports: LeakedNumbers())
         while (try? await stored.clock.sleep(for: Self.repairInterval)) != nil {

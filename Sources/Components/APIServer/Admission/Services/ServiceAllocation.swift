@@ -2,10 +2,10 @@ internal import Core
 internal import KubernetesAPI
 internal import Wire
 
-/// Gives services their cluster addresses and node ports, and takes them back.
+/// Allocates and releases the cluster IPs and node ports of Services.
 ///
-/// What an update takes is noted with the write; what it gives up is free once the write is stored, and not before:
-/// until then the stored service still has it.
+/// An update's new allocations are recorded with the write. The ones it gives up are released only after the write is
+/// stored, because until then the stored Service still has them.
 struct ServiceAllocation: AdmissionStep {
     static let none = "None"
 
@@ -15,9 +15,9 @@ struct ServiceAllocation: AdmissionStep {
         let allocator: NumberAllocator
     }
 
-    /// One or two; a service that names no family is of the first one's.
+    /// The pools of one or two IP families; the first is the default for a Service that names no family.
     let pools: [Pool]
-    /// The numbers that ports may have on the nodes.
+    /// The node port range.
     let ports: ClosedRange<Int>
     let portAllocator: NumberAllocator
 
@@ -71,7 +71,7 @@ struct ServiceAllocation: AdmissionStep {
         }
         try self.setFamilies(of: &service, old: old?.spec)
         guard service.spec.clusterIP != Self.none else { return }
-        // Addresses that are there may not change, which validation says.
+        // Validation rejects changes to existing addresses.
         let heldCount = old?.spec.clusterIPs.count ?? 0
         guard old?.spec.clusterIP != Self.none, service.spec.ipFamilies.count > heldCount else { return }
         var asked = service
@@ -88,7 +88,7 @@ struct ServiceAllocation: AdmissionStep {
 
     func pool(of family: String) -> Pool? { self.pools.first { $0.range.family.rawValue == family } }
 
-    /// Takes the address at a place of the service's `clusterIPs`, or a free one if that is empty.
+    /// Allocates the address at index `place` of the Service's `clusterIPs`, or any free one if that entry is empty.
     private func take(_ place: Int, of service: CoreV1.Service, from pool: Pool, isDryRun: Bool) async throws -> Int {
         let wanted = service.spec.clusterIPs[place]
         func refuse(_ cause: String) -> StatusError {
@@ -115,7 +115,7 @@ struct ServiceAllocation: AdmissionStep {
         }
     }
 
-    /// A number that cannot be given back now is found leaked later.
+    /// Releases the numbers. If that fails, the repair loop later finds them leaked.
     private func giveBack(_ numbers: ServiceNumbers) async {
         for pool in self.pools {
             for index in numbers.addresses[pool.range.family]?.sorted() ?? [] {

@@ -1,10 +1,10 @@
 internal import Core
 
-/// The numbers that a service holds, as places in their ranges.
+/// The cluster IPs and node ports that a Service holds, as indices into their ranges.
 struct ServiceNumbers: Hashable, Sendable {
-    /// The places of cluster IPs in the range of their family.
+    /// The indices of cluster IPs in the range of their family.
     var addresses: [IPFamily: Set<Int>] = [:]
-    /// Node ports, and the port that tells load balancers of the service's health.
+    /// The indices of node ports, including the health check node port.
     var ports: Set<Int> = []
 
     func subtracting(_ other: ServiceNumbers) -> ServiceNumbers {

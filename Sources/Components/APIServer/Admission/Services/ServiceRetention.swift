@@ -19,7 +19,7 @@ enum ServiceRetention {
             if spec.clusterIP.isEmpty { spec.clusterIP = old.clusterIP }
             if spec.clusterIPs.isEmpty { spec.clusterIPs = old.clusterIPs }
         }
-        // Who knows only the first address changes only that.
+        // A client that knows only `clusterIP` does not update `clusterIPs` with it.
         if spec.clusterIP != old.clusterIP, spec.clusterIPs == old.clusterIPs {
             spec.clusterIPs = spec.clusterIP.isEmpty ? [] : [spec.clusterIP]
         }
@@ -27,7 +27,7 @@ enum ServiceRetention {
         if spec.ipFamilyPolicy == nil { spec.ipFamilyPolicy = old.ipFamilyPolicy }
     }
 
-    /// Ports are known by their names; a number that another port has by now is not given twice.
+    /// Restores omitted node ports, matching ports by name. A number that another port now uses is not restored.
     private static func keepNodePorts(_ spec: inout CoreV1.ServiceSpec, _ old: CoreV1.ServiceSpec) {
         let used = Set(spec.ports.map(\.nodePort))
         for index in spec.ports.indices where spec.ports[index].nodePort == 0 {
@@ -36,7 +36,7 @@ enum ServiceRetention {
         }
     }
 
-    /// Only what the client has not touched: all else is for validation to refuse.
+    /// Clears the fields of the old Service type that the client left unchanged. Validation rejects the changed ones.
     private static func dropWhatIsOfTheOldType(_ spec: inout CoreV1.ServiceSpec, _ old: CoreV1.ServiceSpec) {
         if old.hasNodePorts, !spec.hasNodePorts, spec.ports.map(\.nodePort) == old.ports.map(\.nodePort) {
             for index in spec.ports.indices { spec.ports[index].nodePort = 0 }

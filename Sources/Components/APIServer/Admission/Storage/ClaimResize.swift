@@ -1,7 +1,7 @@
 internal import KubernetesAPI
 internal import Wire
 
-/// Lets claims grow only where their storage class says that volumes can.
+/// Lets a PVC grow only if its StorageClass allows volume expansion.
 struct ClaimResize: AdmissionStep {
     let stored: StoredObjects
 

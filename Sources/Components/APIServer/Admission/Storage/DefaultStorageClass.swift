@@ -1,7 +1,7 @@
 internal import KubernetesAPI
 internal import Wire
 
-/// Gives claims that name no storage class the default one, if there is one.
+/// Gives PVCs that name no StorageClass the default one, if there is one.
 struct DefaultStorageClass: AdmissionStep {
 
     private static let oldAnnotation = VolumeAnnotation.betaStorageClass

@@ -1,7 +1,7 @@
 internal import KubernetesAPI
 internal import Wire
 
-/// Keeps volumes and claims, once deleted, until nobody uses them: the protection controllers take the finalizer off.
+/// Adds the finalizer that keeps a deleted PV or PVC until it is unused. The protection controllers remove it.
 struct StorageProtection: AdmissionStep {
     static let claimFinalizer = "kubernetes.io/pvc-protection"
     static let volumeFinalizer = "kubernetes.io/pv-protection"

@@ -2,7 +2,7 @@ internal import Core
 internal import KubernetesAPI
 internal import Wire
 
-/// Notes since when a volume is in its phase, where whoever changes that does not say.
+/// Sets a PV's `lastPhaseTransitionTime` if the client that changes its phase does not.
 struct VolumePhaseTime: AdmissionStep {
     let clock: any WallClock
 

@@ -1,6 +1,6 @@
 internal import KubernetesAPI
 
-/// The webhooks of both kinds, kept up with their configurations.
+/// The mutating and validating webhooks, kept in sync with their configurations.
 struct AdmissionWebhooks: Sendable {
     let mutating: MutatingWebhooks
     let validating: ValidatingWebhooks

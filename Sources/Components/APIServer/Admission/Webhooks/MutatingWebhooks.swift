@@ -41,7 +41,7 @@ struct MutatingWebhooks: AdmissionStep {
         } catch let error as StatusError where error.reason == .internalError {
             throw error
         } catch {
-            // That is no failure of the call, which a hook may ask to be overlooked.
+            // This is not a failed call, so `failurePolicy: Ignore` does not apply.
             throw StatusError.internalError((error as? StatusError)?.status.message ?? "\(error)")
         }
         return true

@@ -13,9 +13,10 @@ struct WebhookDispatcher: Sendable {
     let servers: RemoteServers
     let makeUID: @Sendable () -> String
 
-    /// The answer of a hook that allows the write; nil when it could not be asked and that does not matter.
+    /// Calls a webhook, and returns its response if it allows the write; nil if the call failed and failures are
+    /// ignored.
     /// - Parameter definition: the version of the object that the hook wants.
-    /// - Throws: the refusal.
+    /// - Throws: the webhook's denial, or the failure of the call.
     func ask(
         _ hook: WebhookHook,
         _ attributes: AdmissionAttributes,

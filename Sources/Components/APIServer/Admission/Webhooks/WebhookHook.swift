@@ -7,7 +7,7 @@ struct WebhookHook: Hashable, Sendable {
     let client: AdmissionRegistrationV1.WebhookClientConfig
     let criteria: AdmissionCriteria
     let conditions: [AdmissionRegistrationV1.MatchCondition]
-    /// A failure of the call is no refusal.
+    /// True if a failed call does not reject the write (`failurePolicy: Ignore`).
     let ignoresFailures: Bool
     let hasSideEffects: Bool
     let isReinvoked: Bool

@@ -1,6 +1,6 @@
 internal import KubernetesAPI
 
-/// Tells whether a webhook is to be asked about a write, and in which version it is to see the object.
+/// Decides whether a webhook is called for a write, and in which API version it sees the object.
 struct WebhookMatcher: Sendable {
     let matcher: AdmissionMatcher
     let authorizer: any Authorizer
@@ -11,8 +11,8 @@ struct WebhookMatcher: Sendable {
         self.authorizer = authorizer
     }
 
-    /// The resource as the hook's rules name it; nil when the hook does not want to hear of the write.
-    /// - Throws: the refusal of a write of which the hook's conditions cannot be told.
+    /// Returns the resource in the version that the hook's rules name; nil if the write does not match.
+    /// - Throws: an error that rejects the write if the hook's match conditions cannot be evaluated.
     func match(_ hook: WebhookHook, _ attributes: AdmissionAttributes) async throws -> ResourceDefinition? {
         guard let definition = try await self.matcher.match(hook.criteria, attributes) else { return nil }
         guard !hook.conditions.isEmpty else { return definition }

@@ -4,17 +4,17 @@ internal import KubernetesAPI
 internal import Logging
 internal import Wire
 
-/// Announces the versions that this server offers itself: its own once, when it starts, those of custom resources for
-/// as long as these are defined.
+/// Registers the APIServices of the group versions that this server serves: built-in ones once at startup, and those of
+/// custom resources for as long as their CRDs exist.
 struct APIServiceRegistration: Sendable {
     typealias APIService = APIRegistrationV1.APIService
 
     static let label = "kube-aggregator.kubernetes.io/automanaged"
     private static let once = "onstart"
     private static let always = "true"
-    /// The group of the announcements themselves is not announced.
+    /// The group of APIServices themselves, which gets no APIService.
     private static let ownGroup = APIService.schema.group ?? ""
-    /// The group that a server of the administrator's may take over. Its announcement is made where there is none, and
+    /// The group that an administrator's own server may take over. Its APIService is created if it is missing, and
     /// never corrected.
     private static let replaceableGroup = MetricsV1beta1.NodeMetrics.schema.group
 
@@ -32,8 +32,8 @@ struct APIServiceRegistration: Sendable {
         }
     }
 
-    /// Makes what is missing of the server's own, all at once so that the store writes it to disk together, and takes
-    /// away what is no longer offered.
+    /// Creates the missing built-in APIServices, concurrently so that the store batches the disk writes, and deletes
+    /// the obsolete ones.
     func announceBuiltIn() async throws {
         let wanted = self.builtIn
         let present = try await self.services.objects.list().map { APIService(underlying: $0) }
@@ -49,7 +49,7 @@ struct APIServiceRegistration: Sendable {
         }
     }
 
-    /// Keeps the announcements of custom resources, and that of the replaceable group, until the task is cancelled.
+    /// Reconciles the APIServices of custom resources and of the replaceable group until the task is cancelled.
     func run() async {
         let (changes, changed) = AsyncStream<Void>.makeStream(bufferingPolicy: .bufferingNewest(1))
         self.services.notify(changed)
@@ -102,7 +102,7 @@ struct APIServiceRegistration: Sendable {
         }
     }
 
-    /// Makes an announcement, or corrects one that nobody has taken over.
+    /// Creates an APIService, or corrects its spec if it is still managed automatically.
     private func keep(_ wanted: APIService, _ found: APIService?) async throws {
         guard let found else { return try await self.service.ensure(wanted) }
         guard found.management != nil, found.spec != wanted.spec else { return }

@@ -2,13 +2,13 @@ internal import KubernetesAPI
 internal import Synchronization
 internal import Wire
 
-/// The versions of API groups with their servers, a moment behind the store, and what the servers offer.
+/// A cache of the APIServices, slightly behind the store, with the discovery results of their servers.
 final class APIServices: Sendable {
     typealias APIService = APIRegistrationV1.APIService
 
     private struct State {
         var services: [[UInt8]: APIService] = [:]
-        /// Those with a server of their own, by "group/version".
+        /// The APIServices backed by an aggregated API server, by "group/version".
         var remote: [String: APIService] = [:]
         /// Discovery results of the aggregated API servers, by APIService name.
         var offers: [String: RemoteVersion.Offer] = [:]
@@ -28,22 +28,22 @@ final class APIServices: Sendable {
         self.follower = CacheFollower(objects, watchCaches)
     }
 
-    /// All of them, by name.
+    /// All APIServices, sorted by name.
     var all: [APIService] {
         self.state.withLock { Array($0.services.values) }.sorted { $0.metadata.name < $1.metadata.name }
     }
 
-    /// Those that other servers offer, with what these offer.
+    /// The group versions of aggregated API servers, with their discovery results.
     var remote: [RemoteVersion] {
         self.state.withLock { state in
             state.remote.values.map { RemoteVersion(service: $0, offer: state.offers[$0.metadata.name]) }
         }.sorted { $0.service.metadata.name < $1.service.metadata.name }
     }
 
-    /// A number that changes with what is offered.
+    /// A number that changes whenever the APIServices or their discovery results do.
     var generation: Int { self.state.withLock { $0.generation } }
 
-    /// The version of a group that another server offers; nil when this one has it, or nobody.
+    /// Returns the APIService of an aggregated group version; nil if the version is local or unknown.
     func remote(group: String, version: String) -> APIService? {
         self.state.withLock { $0.remote.isEmpty ? nil : $0.remote["\(group)/\(version)"] }
     }
@@ -68,7 +68,7 @@ final class APIServices: Sendable {
         self.state.withLock { $0.passed[service.metadata.name] = hasPassed ? service.spec : nil }
     }
 
-    /// Remembers what a server offers.
+    /// Records the discovery result of an APIService.
     func note(_ offer: RemoteVersion.Offer, of name: String) {
         self.state.withLock { state in
             guard state.offers[name] != offer else { return }
@@ -77,7 +77,7 @@ final class APIServices: Sendable {
         }
     }
 
-    /// Tells of every change from now on.
+    /// Notifies the observer of every later change.
     func notify(_ observer: AsyncStream<Void>.Continuation) {
         self.state.withLock { $0.observers.append(observer) }
     }

@@ -3,16 +3,16 @@ internal import KubernetesAPI
 internal import NIOCore
 internal import Transport
 
-/// Passes requests for the versions of groups that other servers offer on to these.
+/// Proxies requests for aggregated group versions to their API servers.
 struct AggregatedEndpoint: Sendable {
     let services: APIServices
     let servers: AggregatedServers
-    /// By what headers this server itself takes a proxy's word.
+    /// This server's own front proxy settings, which name the headers that it trusts.
     let proxy: ProxyAuthentication?
 
-    /// Nil where this server answers itself.
+    /// Proxies a request; returns nil if this server serves it itself.
     func respond(_ request: ServerRequest) async -> ServerResponse? {
-        // Descriptions of versions lie with these.
+        // The OpenAPI document of an aggregated version also comes from its server.
         let description = "/openapi/v3"
         let path = request.info.path
         let isDescription = path.hasPrefix(description + "/apis/")
@@ -37,7 +37,7 @@ struct AggregatedEndpoint: Sendable {
         return segments.count < 3 ? nil : (String(segments[1]), String(segments[2]))
     }
 
-    /// As in Kubernetes it is a text, and no `Status`.
+    /// Returns a "service unavailable" response. As in Kubernetes, it is plain text, not a `Status`.
     private static func unavailable(_ text: String) -> ServerResponse {
         var response = ServerResponse.text(text + "\n", status: 503)
         response.headers.append("x-content-type-options", "nosniff")
@@ -76,7 +76,7 @@ struct AggregatedEndpoint: Sendable {
         }
     }
 
-    /// Names the client and what it asked for, which the proxied request no longer shows.
+    /// Adds the `X-Forwarded-*` headers, which name the client and its original request.
     private static func addForwarded(_ request: HTTPServerRequest, to headers: inout HTTPHeaders) {
         if let address = request.peer.remoteAddress {
             let before = headers.all("x-forwarded-for")

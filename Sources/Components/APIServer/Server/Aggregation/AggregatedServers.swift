@@ -2,17 +2,17 @@ internal import Core
 internal import KubernetesAPI
 internal import Transport
 
-/// Reaches the servers that offer versions of groups, as their registrations say.
+/// Connects to aggregated API servers, as their APIServices specify.
 struct AggregatedServers: Sendable {
     typealias APIService = APIRegistrationV1.APIService
 
     let resolver: ServiceResolver
     let servers: RemoteServers
-    /// With what this server shows itself; nil: with nothing.
+    /// The client certificate that this server presents, if any.
     let identity: APIServer.ProxyIdentity?
 
-    /// The server of a version.
-    /// - Parameter path: with the query.
+    /// Returns the connection target for an APIService.
+    /// - Parameter path: the request's path, including the query.
     func peer(of service: APIService, path: String) async throws -> RemoteServers.Peer {
         guard let reference = service.spec.service else { throw StatusError.internalError("no service") }
         let location = try await self.resolver.location(
@@ -30,7 +30,7 @@ struct AggregatedServers: Sendable {
         return peer
     }
 
-    /// Asks a server in this one's own name.
+    /// Sends a GET request as this server's own user, `system:kube-aggregator`.
     func get(_ peer: RemoteServers.Peer, accept: String = "application/json") async throws -> RemoteServers.Answer {
         var headers: HTTPHeaders = ["accept": accept]
         let user = User(name: "system:kube-aggregator", groups: [User.mastersGroup])

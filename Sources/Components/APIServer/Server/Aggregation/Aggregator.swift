@@ -1,13 +1,13 @@
 internal import KubernetesAPI
 
-/// Makes one API of this server's and of those that others offer.
+/// The aggregation layer: combines this server's API with those of aggregated API servers.
 final class Aggregator: Sendable {
     let services: APIServices
     let endpoint: AggregatedEndpoint
     private let registration: APIServiceRegistration
     private let availability: AvailabilityLoop
 
-    /// Nil when registrations of servers are not served.
+    /// Returns nil if APIServices are not served.
     init?(service: ResourceService, remote: RemoteServers, configuration: APIServer.Configuration) {
         guard let objects = service.stored.of(APIRegistrationV1.APIService.self) else { return nil }
         let services = APIServices(objects, service.watchCaches)
@@ -31,13 +31,13 @@ final class Aggregator: Sendable {
         )
     }
 
-    /// Announces what this server offers itself.
+    /// Registers the APIServices of the built-in groups.
     func announceBuiltIn() async throws { try await self.registration.announceBuiltIn() }
 
-    /// Returns once the registrations that were in the store when `run()` began are known.
+    /// Returns once the APIServices that were in the store when `run()` began are known.
     func waitUntilFilled() async throws { try await self.services.waitUntilFilled() }
 
-    /// Looks after the registrations until the task is cancelled.
+    /// Maintains the APIServices until the task is cancelled.
     func run() async {
         await withDiscardingTaskGroup { group in
             group.addTask { await self.services.run() }

@@ -2,7 +2,7 @@ internal import Core
 internal import KubernetesAPI
 internal import Transport
 
-/// Finds out whether the server of a version can be reached.
+/// Checks whether the server of an APIService can be reached.
 struct AvailabilityCheck: Sendable {
     typealias APIService = APIRegistrationV1.APIService
 
@@ -95,7 +95,7 @@ struct AvailabilityCheck: Sendable {
         return failure.map { Outcome(status: "False", reason: "FailedDiscoveryCheck", message: $0) } ?? .passed
     }
 
-    /// Asks for what every server must answer; returns why it did not.
+    /// Requests the group version's discovery document. Returns the failure, or nil on success.
     private func failure(of service: APIService) async -> String? {
         var peer: RemoteServers.Peer
         do {
@@ -103,7 +103,7 @@ struct AvailabilityCheck: Sendable {
         } catch {
             return "\(StatusResponse.status(of: error).message)"
         }
-        // Whoever answers is not verified: as in Kubernetes, this is about whether anybody does.
+        // As in Kubernetes, the certificate is not verified: this only checks that a server responds.
         peer.trustsAnyone = true
         let url = "https://\(peer.url.endpoint)\(service.path)"
         do {

@@ -3,7 +3,7 @@ internal import KubernetesAPI
 internal import Logging
 internal import Wire
 
-/// Keeps the condition `Available` of every version true, and what its server offers known.
+/// Keeps the `Available` condition and the discovery results of every APIService up to date.
 struct AvailabilityLoop: Sendable {
     typealias APIService = APIRegistrationV1.APIService
 
@@ -17,7 +17,7 @@ struct AvailabilityLoop: Sendable {
     let check: AvailabilityCheck
     let reader: OfferReader
 
-    /// Looks after them until the task is cancelled.
+    /// Checks the APIServices repeatedly until the task is cancelled.
     func run() async {
         var pause = Self.pause.first
         while !Task.isCancelled {
@@ -80,7 +80,7 @@ struct AvailabilityLoop: Sendable {
         }
     }
 
-    /// Looks at every version once; returns whether all servers answered.
+    /// Checks every APIService once; returns true if all servers responded.
     private func look(_ all: [APIService]) async -> Bool {
         await withTaskGroup(of: Bool.self) { group in
             for service in all { group.addTask { await self.look(at: service) } }
@@ -109,7 +109,7 @@ struct AvailabilityLoop: Sendable {
         }
     }
 
-    /// Asks a server what it offers; returns whether it answered.
+    /// Fetches and records a server's discovery information; returns true on success.
     private func readOffer(of service: APIService) async -> Bool {
         do {
             self.services.note(try await self.reader.offer(of: service), of: service.metadata.name)
@@ -127,7 +127,7 @@ struct AvailabilityLoop: Sendable {
         self.services.note(offer, of: name)
     }
 
-    /// Writes the condition where it is not what is known already.
+    /// Writes the `Available` condition if it has changed.
     private func note(_ outcome: AvailabilityCheck.Outcome, of service: APIService) async throws {
         let known = service.status.conditions.first { $0.type == APIService.available }
         guard known.map(AvailabilityCheck.Outcome.init) != outcome else { return }
@@ -140,7 +140,7 @@ struct AvailabilityLoop: Sendable {
         let now = MetaV1.Time(self.service.clock.now())
         _ = try await self.service.change(call) { old in
             var object = APIService(underlying: old)
-            // Another service's outcome is none of this one's.
+            // The spec has changed since the check, so the outcome no longer applies.
             guard object.spec == service.spec else { return old }
             object.set(outcome, now)
             return object.underlying
@@ -160,7 +160,7 @@ extension AvailabilityCheck.Outcome {
 }
 
 extension APIRegistrationV1.APIService {
-    /// Makes the condition `Available` say what a check came to.
+    /// Sets the `Available` condition to the outcome of a check.
     mutating func set(_ outcome: AvailabilityCheck.Outcome, _ now: MetaV1.Time) {
         let place = self.status.conditions.firstIndex { $0.type == Self.available }
         let known = place.map { self.status.conditions[$0] }

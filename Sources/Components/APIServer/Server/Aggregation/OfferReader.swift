@@ -2,7 +2,7 @@ internal import Documents
 internal import KubernetesAPI
 internal import Wire
 
-/// Asks servers what they offer: all at once, or, where they do not know that, version by version.
+/// Fetches discovery from aggregated API servers: aggregated discovery if they support it, otherwise per version.
 struct OfferReader: Sendable {
     private static let aggregated = ["v2", "v2beta1"].map {
         "application/json;g=apidiscovery.k8s.io;v=\($0);as=APIGroupDiscoveryList"
@@ -18,7 +18,7 @@ struct OfferReader: Sendable {
         if index.status == 200, let value = try? JSONParser.parse(index.bytes) {
             offer.description = value["paths"]?[String(service.path.dropFirst())]?["serverRelativeURL"]?.string
         }
-        // What a server offers counts, however it describes that.
+        // A server's resources count even if it has no usable OpenAPI document.
         let peer = try await self.servers.peer(of: service, path: "/openapi/v2")
         if let document = try? await self.servers.get(peer), document.status == 200,
             let value = try? JSONParser.parse(document.bytes)
@@ -45,7 +45,7 @@ struct OfferReader: Sendable {
         return RemoteVersion.Offer(resources: Self.converted(list.resources, service.spec))
     }
 
-    /// A flat list of resources and subresources in the form of aggregated discovery.
+    /// Converts a flat list of resources and subresources to the form of aggregated discovery.
     static func converted(
         _ resources: [MetaV1.APIResource],
         _ spec: APIRegistrationV1.APIServiceSpec

@@ -1,7 +1,7 @@
 internal import Core
 internal import Transport
 
-/// Tells an aggregated server who asks: it believes this server's certificate, and these headers with it.
+/// The headers that identify the user to an aggregated API server, which trusts them by this server's certificate.
 enum RemoteUserHeaders {
     private static let extraPrefix = "x-remote-extra-"
     /// Headers stripped before proxying: credentials are for this server alone, and only it may assert the user's
@@ -11,8 +11,8 @@ enum RemoteUserHeaders {
     private static let symbols = "!#$&'*+^`|"
     private static let ownPrefixes = [Self.extraPrefix, "impersonate-"]
 
-    /// Puts the user's headers in the place of any that were sent.
-    /// - Parameter proxy: by what headers this server itself takes a proxy's word.
+    /// Sets the user's headers, replacing any that the client sent.
+    /// - Parameter proxy: this server's own front proxy settings, which name the headers that it trusts.
     static func set(_ user: User, in headers: inout HTTPHeaders, proxy: ProxyAuthentication?) {
         let names = proxy.map { $0.usernameHeaders + $0.uidHeaders + $0.groupHeaders } ?? []
         let unwanted = Self.own.union(names.map { $0.lowercased() })

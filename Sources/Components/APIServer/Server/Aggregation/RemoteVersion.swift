@@ -10,15 +10,15 @@ struct RemoteVersion: Sendable {
         var description: String?
         /// The group's part of the server's OpenAPI 2 document; nil if there is none.
         var openAPI: OpenAPIPart?
-        /// It was asked in vain since.
+        /// True if a later attempt to fetch it has failed.
         var isStale = false
     }
 
     var service: APIRegistrationV1.APIService
-    /// Nil before the server was first asked.
+    /// The discovery result; nil before the first fetch.
     var offer: Offer?
 
-    /// Its place among the versions that this server offers itself.
+    /// The version and its priorities, in the same form as this server's own versions.
     var definition: APIGroupDefinition {
         APIGroupDefinition(
             group: self.service.spec.group,
@@ -29,7 +29,7 @@ struct RemoteVersion: Sendable {
         )
     }
 
-    /// As aggregated discovery lists it.
+    /// The version's entry in aggregated discovery.
     var discovery: APIDiscoveryV2.APIVersionDiscovery {
         APIDiscoveryV2.APIVersionDiscovery {
             $0.version = self.service.spec.version

@@ -3,34 +3,34 @@ internal import KubernetesAPI
 internal import Logging
 internal import Wire
 
-/// Makes what every cluster has before anybody asks, and keeps it: namespaces, priority classes, roles, flow control,
-/// the service of the server itself.
+/// Creates and maintains the objects that every cluster has: namespaces, priority classes, roles, flow control objects
+/// and the Service `kubernetes`.
 struct ClusterBootstrap: Sendable {
     private static let namespaces = ["kube-system", "kube-public", "kube-node-lease", "default"]
 
     let service: ResourceService
     let allocation: ServiceAllocation
-    /// Nil: nobody is told of the server.
+    /// The publisher of the Service `kubernetes`; nil if the server is not advertised.
     let announcement: ServerAnnouncement?
-    /// As the configuration's files say it by now.
+    /// Returns the authentication settings for aggregated API servers, including reloaded files.
     let extensionAuthentication: @Sendable () -> ExtensionAuthentication
     /// Interval at which the bootstrap objects are reconciled with the store.
     let interval: Duration
 
-    /// A kind of objects that is kept by itself, so that what cannot be brought back keeps nothing else from it.
+    /// The reconciliation of one kind of objects. Steps are independent, so that one failure does not block the others.
     struct Step: Sendable {
-        /// A number that changes with these objects; while it is nil they are looked at each time.
+        /// Returns a number that changes with these objects; while it is nil, the step runs every time.
         var generation: @Sendable () -> UInt64?
         /// Brings back what was deleted or changed.
         var keep: @Sendable () async throws -> Void
     }
 
-    /// Makes what is missing before the first request is answered.
+    /// Creates the missing objects before the first request is served.
     func run() async throws {
         try await self.makeCommon()
         try await DefaultRoles(service: self.service).keep()
         try await FlowObjects(service: self.service).make()
-        // Only now: later the numbers of services that are being made would be taken for free.
+        // This is safe only now: later it would free the allocations of Services that are being created.
         try await self.allocation.repair(from: self.service.stored)
         try await self.announcement?.keepEndpoints()
         do {
@@ -40,11 +40,11 @@ struct ClusterBootstrap: Sendable {
         }
     }
 
-    /// Brings back what was deleted or changed, until the task is cancelled.
-    /// - Parameter steps: what is kept beside the objects of which there are few.
+    /// Restores deleted or changed objects until the task is cancelled.
+    /// - Parameter steps: further steps to run beside those for the few common objects.
     func keep(_ steps: [Step], logger: Logger) async {
         let steps = self.ownSteps + steps
-        // By the steps' places, in which generation nothing was left to do.
+        // This maps each step's index to the generation in which it had nothing left to do.
         var settled: [Int: UInt64] = [:]
         while (try? await self.service.clock.tick(every: self.interval)) != nil {
             for (place, step) in steps.enumerated() {

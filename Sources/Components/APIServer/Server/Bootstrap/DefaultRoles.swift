@@ -1,11 +1,11 @@
 internal import KubernetesAPI
 internal import Wire
 
-/// Makes the roles and bindings that every cluster has, and keeps them.
+/// Creates and maintains the default roles and bindings.
 struct DefaultRoles: Sendable {
     let service: ResourceService
 
-    /// Makes what is missing and completes what is there, all at once so that the store writes it to disk together.
+    /// Creates or completes the default objects, concurrently so that the store batches the disk writes.
     func keep() async throws {
         try await withThrowingTaskGroup(of: Void.self) { group in
             let table = RoleTable.builtIn(with: self.service.features)
@@ -25,7 +25,7 @@ struct DefaultRoles: Sendable {
         }
     }
 
-    /// - Parameter correct: nil: the object has to be made anew.
+    /// - Parameter correct: returns the corrected object, or nil if it has to be deleted and created again.
     private func keep<T: TypedMessage>(_ wanted: T, correct: @Sendable (T) -> T?) async throws {
         let meta = wanted.underlying.objectMeta
         guard let found = try await self.service.stored.find(T.self, namespace: meta.namespace, name: meta.name) else {

@@ -2,13 +2,13 @@ internal import Documents
 internal import KubernetesAPI
 internal import Wire
 
-/// Tells servers that offer further API groups by whom clients, and this server when it speaks for users, are known.
+/// Publishes the ConfigMap from which aggregated API servers learn how to authenticate clients and this server's proxy.
 struct ExtensionAuthentication: Sendable {
     private static let namespace = "kube-system"
     private static let name = "extension-apiserver-authentication"
 
     let service: ResourceService
-    /// PEM; nil: there are no certificates of clients.
+    /// The client CA bundle (PEM); nil if client certificates are not accepted.
     let clientAuthority: String?
     let proxy: ProxyAuthentication?
 
@@ -27,7 +27,7 @@ struct ExtensionAuthentication: Sendable {
         return data
     }
 
-    /// Makes the ConfigMap, or brings it up to date. What else is in it stays.
+    /// Creates or updates the ConfigMap, keeping its other entries.
     func publish() async throws {
         let data = self.data
         guard !data.isEmpty else { return }

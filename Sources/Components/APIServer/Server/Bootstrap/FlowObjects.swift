@@ -2,13 +2,13 @@ internal import Core
 internal import KubernetesAPI
 internal import Wire
 
-/// Makes the flow schemas and priority levels that every cluster has, and keeps them.
+/// Creates and maintains the default FlowSchemas and priority levels.
 struct FlowObjects: Sendable {
     private static let dangling = "Dangling"
 
     let service: ResourceService
 
-    /// Makes what is missing, all at once so that the store writes it to disk together.
+    /// Creates the missing objects, concurrently so that the store batches the disk writes.
     func make() async throws {
         try await withThrowingTaskGroup(of: Void.self) { group in
             for level in FlowTable.levels { group.addTask { try await self.service.ensure(level) } }
@@ -17,7 +17,7 @@ struct FlowObjects: Sendable {
         }
     }
 
-    /// Corrects what was changed, and says which schemas are of no use.
+    /// Reverts changes to the default objects, and updates the `Dangling` condition of all FlowSchemas.
     func keep() async throws {
         for level in FlowTable.levels {
             try await self.keep(level) {
@@ -53,7 +53,7 @@ struct FlowObjects: Sendable {
         }
     }
 
-    /// Schemas whose level there is not are of no use; their status says so.
+    /// Sets each FlowSchema's `Dangling` condition, which is true if its priority level does not exist.
     private func sayWhatDangles() async throws {
         let stored = self.service.stored
         let levels = Set(try await stored.list(FlowControlV1.PriorityLevelConfiguration.self).map(\.metadata.name))

@@ -21,7 +21,7 @@ enum RoleReconciliation {
             rule.clusterRoleSelectors += selectors.filter { !rule.clusterRoleSelectors.contains($0) }
             role.aggregationRule = rule
         } else {
-            // It would be given the rules of others.
+            // With an aggregation rule, the role would be given the rules of other roles.
             role.aggregationRule = nil
         }
         return role
@@ -34,7 +34,7 @@ enum RoleReconciliation {
         return role
     }
 
-    /// Nil when the binding is to another role: that cannot be changed, so it has to be made anew.
+    /// Returns the corrected binding; nil if its immutable `roleRef` differs, so that it has to be recreated.
     static func corrected(
         _ found: RBACV1.ClusterRoleBinding,
         by wanted: RBACV1.ClusterRoleBinding
@@ -46,7 +46,7 @@ enum RoleReconciliation {
         return binding
     }
 
-    /// Nil when the binding is to another role: that cannot be changed, so it has to be made anew.
+    /// Returns the corrected binding; nil if its immutable `roleRef` differs, so that it has to be recreated.
     static func corrected(_ found: RBACV1.RoleBinding, by wanted: RBACV1.RoleBinding) -> RBACV1.RoleBinding? {
         guard found.roleRef == wanted.roleRef else { return nil }
         var binding = found
@@ -61,7 +61,7 @@ enum RoleReconciliation {
     }
 
     private static func complete(_ found: inout [RBACV1.PolicyRule], by wanted: [RBACV1.PolicyRule]) {
-        // Nearly always they are the same, and to take them apart costs much more than to compare them.
+        // The rules are nearly always equal, and comparing them costs much less than splitting them.
         guard found != wanted else { return }
         found += RuleMatching.uncovered(wanted, by: found)
     }

@@ -2,7 +2,7 @@ internal import KubernetesAPI
 package import Store
 internal import Wire
 
-/// The API servers on a store. Each keeps a key alive there while it serves, as Kubernetes' do
+/// The leases of the API servers that share a store. Each renews a key while it serves, as kube-apiserver does
 /// (`--endpoint-reconciler-type=lease`), so that servers of both kinds know each other.
 package struct ServerLeases: Sendable {
     private static let (start, end) = (Array("/registry/masterleases/".utf8), Array("/registry/masterleases0".utf8))
@@ -20,7 +20,7 @@ package struct ServerLeases: Sendable {
         self.address = address
     }
 
-    /// Gives a sign of life; returns the addresses of all servers, this one's among them.
+    /// Renews this server's lease, and returns the addresses of all servers, including this one.
     func renew() async throws -> [String] {
         let endpoints = CoreV1.Endpoints {
             $0.subsets = [

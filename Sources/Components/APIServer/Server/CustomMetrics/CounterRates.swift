@@ -1,6 +1,6 @@
 internal import Core
 
-/// The earlier readings of counters that somebody has asked for, from which the next ones have their rates. Pure.
+/// Computes the rates of requested counters from their earlier readings. Pure.
 struct CounterRates: Sendable {
     /// A counter's increase per second.
     struct Rate: Hashable, Sendable {
@@ -16,25 +16,25 @@ struct CounterRates: Sendable {
     private struct Track {
         /// The start of the window.
         var base: Point
-        /// The start of the next one.
+        /// The start of the next window.
         var next: Point
         var last: Point
     }
 
     /// The shortest window, and so the pause between the first two readings of a counter.
     static let windowMin = Duration.seconds(1)
-    /// A window moves on in steps of this, so that those who ask at the same time do not shorten each other's.
+    /// The step by which a window advances, so that concurrent clients do not shorten each other's windows.
     private static let step = Duration.seconds(10)
-    /// A reading says nothing of the present after this time.
+    /// The age beyond which a reading is too old to use.
     private static let ageMax = Duration.seconds(90)
     private static let tracksMax = 50_000
 
-    /// By a hash of pod and query, whose length the client decides.
+    /// The readings, keyed by a hash of pod and query, because the client controls the query's length.
     private var tracks: [Int: Track] = [:]
     private var pruned = Instant(nanosecondsSinceEpoch: 0)
 
-    /// Notes a reading; nil until there is a window, as after the first and after a restart of the counter. While
-    /// the table is full, counters that are new to it have no rate.
+    /// Records a reading and returns the rate; nil until there is a window, as after the first reading or a counter
+    /// reset. While the table is full, new counters have no rate.
     mutating func rate(of counter: some Hashable, at value: Double, now: Instant) -> Rate? {
         if now - self.pruned > Self.ageMax {
             self.tracks = self.tracks.filter { now - $0.value.last.time <= Self.ageMax }

@@ -13,7 +13,7 @@ struct CustomMetricsEndpoint: Sendable {
     private static let kind = "MetricValueList"
 
     let stored: StoredObjects
-    /// Nil when registrations of other servers are not served.
+    /// The APIServices; nil if they are not served.
     let services: APIServices?
     let scraper: PodScraper
 
@@ -60,7 +60,8 @@ struct CustomMetricsEndpoint: Sendable {
         ]
     }
 
-    /// The pods that a request is about. A Service's selector finds them: its Endpoints may name any address.
+    /// Returns the pods that a request is about. A Service's pods are found by its selector, because its Endpoints may
+    /// name any address.
     private func pods(of request: ServerRequest) async throws -> [CoreV1.Pod] {
         let info = request.info
         let isWanted: (CoreV1.Pod) -> Bool

@@ -4,13 +4,13 @@ internal import KubernetesAPI
 struct MetricTally: Sendable {
     /// The metric's sum.
     enum Reading: Hashable, Sendable {
-        /// Of series with the name that was asked for.
+        /// The sum of the series with the requested name.
         case value(Double)
-        /// Of the counter `X_total`, where `X_per_second` was asked for.
+        /// The sum of the counter `X_total`, when `X_per_second` was requested.
         case counter(Double)
     }
 
-    /// An answer is beyond a limit.
+    /// The error for a response that exceeds a limit.
     struct TooLarge: Error {}
 
     private static let rateSuffix = "_per_second"
@@ -28,7 +28,7 @@ struct MetricTally: Sendable {
     private var series = 0
     private var sums: [String: Double] = [:]
 
-    /// - Parameter selector: of the series' labels.
+    /// - Parameter selector: selects series by their labels.
     init(name: String, selector: LabelSelector) {
         let isRate = name.hasSuffix(Self.rateSuffix)
         let stem = String(name.dropLast(isRate ? Self.rateSuffix.count : 0))
@@ -46,7 +46,7 @@ struct MetricTally: Sendable {
         }
     }
 
-    /// The sum at the answer's end; nil without a series, or if it is no finite number.
+    /// Returns the sum once the response has ended; nil if there was no series or the sum is not finite.
     mutating func finish() -> Reading? {
         self.endLine()
         guard self.sums.values.allSatisfy(\.isFinite) else { return nil }

@@ -6,7 +6,7 @@ internal import Synchronization
 internal import Transport
 internal import Wire
 
-/// Scrapes pods while a request waits, and at no other time. Only numbers leave it, never a pod's text or error.
+/// Scrapes pods on demand only. It returns only numbers, never a pod's text or error.
 ///
 /// State: `Mutex`, for the counters' earlier readings and the number of requests at work.
 final class PodScraper: Sendable {
@@ -45,7 +45,7 @@ final class PodScraper: Sendable {
     }
 
     private static let timeout = Duration.seconds(3)
-    /// Pods whose turn has not come by then count as without the metric.
+    /// The time limit of one round; pods not scraped by then count as lacking the metric.
     private static let roundMax = Duration.seconds(5)
     private static let connectionsMax = 32
     private static let requestsMax = 16

@@ -3,7 +3,7 @@ internal import Core
 internal import KubernetesAPI
 internal import Wire
 
-/// Removes the objects of a definition that is being deleted, and lets it go after the last of them.
+/// Deletes the custom resources of a CRD that is being deleted, and then removes the CRD's finalizer.
 struct CustomResourceCleanup: Sendable {
     typealias Definition = APIExtensionsV1.CustomResourceDefinition
 
@@ -13,7 +13,7 @@ struct CustomResourceCleanup: Sendable {
     let service: ResourceService
     let objects: ResourceStorage
 
-    /// Throws where objects remain.
+    /// Cleans up after one CRD. Throws if objects remain.
     func run(_ definition: Definition) async throws {
         guard definition.metadata.finalizers.contains(DefinitionStatus.finalizer) else { return }
         let name = definition.metadata.name

@@ -7,10 +7,10 @@ internal import Logging
 internal import Synchronization
 internal import Wire
 
-/// Keeps what is served up with the definitions of custom resources in the store, and their status up with them.
+/// Keeps the served resources in sync with the CRDs in the store, and updates the CRDs' status.
 ///
-/// Every API server on a store follows the definitions for itself; what they write is the same, so it does not matter
-/// which is first.
+/// Every API server on a store follows the CRDs itself. All write the same status, so it does not matter which is
+/// first.
 final class CustomResourceDefinitions: Sendable {
     typealias Definition = APIExtensionsV1.CustomResourceDefinition
 
@@ -29,7 +29,7 @@ final class CustomResourceDefinitions: Sendable {
     private let changes: AsyncStream<Void>
     private let changed: AsyncStream<Void>.Continuation
 
-    /// Nil when definitions are not served.
+    /// Returns nil if CRDs are not served.
     init?(_ service: ResourceService) {
         guard let objects = service.stored.of(Definition.self) else { return nil }
         self.service = service
@@ -38,7 +38,7 @@ final class CustomResourceDefinitions: Sendable {
         (self.changes, self.changed) = AsyncStream.makeStream(bufferingPolicy: .bufferingNewest(1))
     }
 
-    /// Returns once the definitions that were in the store when `run()` began are served.
+    /// Returns once the CRDs that were in the store when `run()` began are served.
     func waitUntilFilled() async throws { try await self.filled.pass() }
 
     /// Follows the store until the task is cancelled.
@@ -66,7 +66,7 @@ final class CustomResourceDefinitions: Sendable {
         }
     }
 
-    /// Serves what is known, and lets the status follow.
+    /// Serves the known CRDs, and triggers an update of their status.
     private func publish() {
         self.serve()
         self.changed.yield()
@@ -81,7 +81,7 @@ final class CustomResourceDefinitions: Sendable {
         self.service.endWatchesOfOldDefinitions()
     }
 
-    /// A definition with its resources, which stay the same while nothing changes that they depend on.
+    /// Returns a CRD with its resources, which are reused unless something that they depend on has changed.
     private static func known(_ definition: Definition, before: Known?) -> Known {
         if let before, before.basis.spec == definition.spec,
             before.basis.status.acceptedNames == definition.status.acceptedNames,
@@ -143,13 +143,13 @@ final class CustomResourceDefinitions: Sendable {
         }
     }
 
-    /// Serves a definition as its status is about to be: who reads that it is established may ask for it at once.
+    /// Serves a CRD by the status about to be written, so that a client that sees `Established` can use it at once.
     private func anticipate(_ status: APIExtensionsV1.CustomResourceDefinitionStatus, of definition: Definition) {
         var accepted = definition
         accepted.status = status
         let key = self.objects.codec.keys.key(namespace: "", name: definition.metadata.name)
         self.known.withLock { known in
-            // What has changed meanwhile is looked at anew.
+            // A CRD that has changed in the meantime is reconciled again anyway.
             guard var current = known[key], current.definition == definition else { return }
             let next = Self.known(accepted, before: current)
             current.basis = next.basis

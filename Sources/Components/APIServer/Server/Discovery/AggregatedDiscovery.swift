@@ -39,7 +39,7 @@ struct AggregatedDiscovery {
             $0.verbs = definition.discoveredVerbs.map(\.rawValue)
             $0.shortNames = definition.shortNames
             $0.categories = definition.categories
-            // Of custom resources the status comes first.
+            // For custom resources, the status subresource comes first.
             let subresources =
                 definition.custom == nil
                 ? definition.subresources.sorted { $0.name < $1.name } : definition.subresources

@@ -4,12 +4,12 @@ internal import KubernetesAPI
 struct DiscoveredGroups: Sendable {
     struct Version: Sendable {
         var definition: APIGroupDefinition
-        /// Nil where this server offers it itself.
+        /// The aggregated version; nil if this server serves the version itself.
         var remote: RemoteVersion?
     }
 
     let resources: ResourceRegistry
-    /// The versions of every group, the one that clients should use first.
+    /// The versions of every group, with the preferred version first.
     private let versions: [String: [Version]]
 
     init(_ resources: ResourceRegistry, _ remote: [RemoteVersion]) {
@@ -21,7 +21,8 @@ struct DiscoveredGroups: Sendable {
             .mapValues { $0.sorted(by: Self.comesBefore) }
     }
 
-    /// Custom resources, whose places are counted from 0 down, have the priority that they are announced with.
+    /// Orders versions by priority, then by name. Custom resources, numbered from 0 down, get the priority of their
+    /// APIServices.
     private static func comesBefore(_ left: Version, _ right: Version) -> Bool {
         func priority(_ version: Version) -> Int32 {
             version.definition.versionPriority > 0 ? version.definition.versionPriority : 100
@@ -31,16 +32,16 @@ struct DiscoveredGroups: Sendable {
         return VersionName(left.definition.version) < VersionName(right.definition.version)
     }
 
-    /// The groups but core, the most important first.
+    /// The names of all groups except core, highest priority first.
     var names: [String] {
         let priorities = self.versions.mapValues { $0.map(\.definition.groupPriorityMinimum).max() ?? 0 }
         return priorities.filter { !$0.key.isEmpty }.sorted { ($1.value, $0.key) < ($0.value, $1.key) }.map(\.key)
     }
 
-    /// The versions of a group, the one that clients should use first; none where there is no such group.
+    /// Returns the versions of a group, with the preferred version first; empty for an unknown group.
     func versions(of group: String) -> [Version] { self.versions[group] ?? [] }
 
-    /// Every group with a version, but core's.
+    /// Every "group/version" except those of the core group.
     var apiVersions: [String] {
         self.versions.values.joined().map(\.definition.apiVersion).filter { $0.contains("/") }
     }

@@ -7,7 +7,7 @@ internal import Wire
 /// Tells clients what is served: versions, groups and resources, one by one or all at once.
 struct DiscoveryEndpoint: Sendable {
     let catalog: ResourceCatalog
-    /// Nil when registrations of other servers are not served.
+    /// The APIServices; nil if they are not served.
     let services: APIServices?
     let version: ServerVersion
 
@@ -43,7 +43,7 @@ struct DiscoveryEndpoint: Sendable {
         )
     }
 
-    /// The whole of discovery in one document, for clients that ask for it.
+    /// Returns the aggregated discovery response; nil if the client does not ask for that form.
     private func aggregated(_ request: ServerRequest, _ message: Message) throws -> ServerResponse? {
         guard let (encoding, version) = Self.aggregatedForm(request) else { return nil }
         let form = ";g=apidiscovery.k8s.io;v=\(version);as=APIGroupDiscoveryList"

@@ -1,7 +1,7 @@
 internal import Store
 internal import Transport
 
-/// Says whether the server lives and can serve.
+/// Serves the liveness and readiness checks.
 struct HealthEndpoint: Sendable {
     private static let roots: Set<String> = ["healthz", "livez", "readyz"]
 
@@ -11,7 +11,7 @@ struct HealthEndpoint: Sendable {
     let shutdown: StartGate
     /// Nil when nothing is kept encrypted.
     let encryption: EncryptionAtRest?
-    /// The components beside the server on its node.
+    /// Returns the health of the other components on this server's node.
     let components: @Sendable () -> [(name: String, failure: String?)]
     /// Decides the `ping` check.
     var starvation = StarvationProbe()
@@ -77,12 +77,12 @@ struct HealthEndpoint: Sendable {
         var checks: [Check] = [("ping", !isStarved, "no thread is free to serve requests"), ("log", true, "")]
         checks.append(("etcd", problem == nil, "etcd failed: \(problem ?? "")"))
         if isReadiness {
-            // Of a store that only reads, etcd's `/health` says so, too. Who watches whether the server lives is told
-            // nothing of it: to start it anew would make no room.
+            // A read-only store fails this check, as it does etcd's `/health`. Liveness is not affected, because a
+            // restart would free no space.
             let problem = problem ?? self.store.writeObstacle
             checks.append(("etcd-readiness", problem == nil, "etcd failed: \(problem ?? "")"))
         }
-        // A server whose plugins are away lives: to start it anew would not help.
+        // Unreachable KMS plugins do not affect liveness, because a restart would not help.
         if let plugins = self.encryption?.plugins, !plugins.isEmpty, root != "livez" {
             let problem = await KMSHealth.problem(of: plugins)
             checks.append((KMSHealth.name, problem == nil, problem ?? ""))
@@ -96,7 +96,7 @@ struct HealthEndpoint: Sendable {
         ] {
             checks.append(("poststarthook/\(hook)", self.gate.isOpen, "not finished"))
         }
-        // They start anew by themselves: that would not come sooner if the server did, too.
+        // Components restart by themselves, and restarting the server would not speed that up.
         if root != "livez" {
             for (name, failure) in self.components() {
                 checks.append(("component/\(name)", failure == nil, failure ?? ""))

@@ -3,7 +3,7 @@ internal import Documents
 
 /// The version information served at `/version`.
 struct ServerVersion: Sendable {
-    /// The Kubernetes version whose API is served, and after the plus sign who serves it.
+    /// The Kubernetes version whose API is served, followed by a plus sign and this product's name.
     var gitVersion = ProductVersion.kubernetes
     var platform = "linux/amd64"
 

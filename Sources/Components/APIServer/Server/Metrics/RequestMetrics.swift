@@ -24,7 +24,7 @@ final class RequestMetrics: Sendable {
             guard info.isResourceRequest, let definition = resources.resource(name),
                 info.subresource.isEmpty || definition.subresource(info.subresource) != nil
             else {
-                // Of a health check the part that is asked for may be anything.
+                // Only the first segment is used, because a client can name any health check.
                 let root = info.path.split(separator: "/").first.map { "/\($0)" } ?? ""
                 if HealthEndpoint.serves(root) || info.path == "/metrics" { self.subresource = root }
                 return
@@ -69,14 +69,14 @@ final class RequestMetrics: Sendable {
         self.catalog = catalog
     }
 
-    /// A request begins to be answered. Returns what it is counted as to its end, whatever is served by then.
+    /// Counts a request as started. Returns its labels, which stay the same even if the served resources change.
     func begin(_ request: ServerRequest) -> Labels {
         let labels = Labels(request, self.catalog.resources)
         self.change(request, labels, by: 1)
         return labels
     }
 
-    /// Its answer is complete, or broken off.
+    /// Counts a request whose response is complete or was aborted.
     func end(_ request: ServerRequest, as labels: Labels, _ response: ServerResponse, duration: Duration) {
         self.change(request, labels, by: -1)
         var labels = labels
@@ -140,7 +140,8 @@ final class RequestMetrics: Sendable {
         )
     }
 
-    /// The verb as Kubernetes' metrics name it: the method, but for reads and deletes of collections and connections.
+    /// Returns the verb as Kubernetes' metrics name it: the HTTP method, except for LIST, WATCH, DELETECOLLECTION,
+    /// APPLY and CONNECT.
     private static func verb(of request: ServerRequest) -> String {
         let info = request.info
         guard info.isResourceRequest else {

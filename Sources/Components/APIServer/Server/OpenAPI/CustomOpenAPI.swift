@@ -45,7 +45,7 @@ struct CustomOpenAPI {
 
     private func object(_ custom: CustomKind, _ definition: ResourceDefinition) -> JSONValue {
         var object: JSONObject = ["type": "object"]
-        // Kubectl would take all that version 2 names for all that there may be.
+        // kubectl would reject any field that an OpenAPI 2 schema does not name.
         if self.schemas.version == .v3 || !custom.schema.keepsUnknown {
             object = self.translated(custom.schema.json).object ?? object
             self.addTypeMembers(to: &object)
@@ -79,7 +79,7 @@ struct CustomOpenAPI {
         return .object(result)
     }
 
-    /// The schema in the words of the version.
+    /// Translates a schema to the document's OpenAPI version.
     private func translated(_ schema: JSONValue) -> JSONValue {
         guard var result = schema.object else { return schema }
         switch self.schemas.version {
@@ -117,7 +117,7 @@ struct CustomOpenAPI {
         if schema["type"] == "array" ? schema["items"] == nil : isOpen && schema["type"] == "object" {
             schema["type"] = nil
         }
-        // What may be null counts as missing.
+        // A nullable property cannot be required.
         let required = (schema["required"]?.array ?? []).filter { name in
             schema["properties"]?[name.string ?? ""]?["nullable"] != true
         }
@@ -128,7 +128,7 @@ struct CustomOpenAPI {
         for name in Self.onlyInVersion3 { schema[name] = nil }
     }
 
-    /// Says in common words what only Kubernetes' own extension says.
+    /// Expresses `x-kubernetes-int-or-string` with the standard keyword `anyOf`.
     private static func tellIntOrString(_ schema: inout JSONObject) {
         guard schema["x-kubernetes-int-or-string"] == true, schema["anyOf"] != Self.intOrString else { return }
         let others = schema["allOf"]?.array ?? []

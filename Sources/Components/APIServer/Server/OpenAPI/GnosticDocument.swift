@@ -97,7 +97,7 @@ enum GnosticDocument {
             content.appendFlag(1, value["required"]?.bool ?? false)
             content.appendText(2, place)
             content.appendText(4, value["name"]?.string)
-            // A query parameter has "may be empty" before its type, a path parameter has not.
+            // A query parameter has `allowEmptyValue` before its type, and a path parameter does not.
             content.appendText(place == "path" ? 5 : 6, value["type"]?.string)
             var simple: [UInt8] = []
             simple.appendField(place == "path" ? 4 : 3, content)
@@ -114,7 +114,7 @@ enum GnosticDocument {
         }
     }
 
-    /// Any value is carried as YAML text, of which JSON is a part.
+    /// Encodes an arbitrary value as YAML text, of which JSON is a subset.
     private static func any(_ value: JSONValue) -> [UInt8] {
         var bytes: [UInt8] = []
         bytes.appendField(2, value.encoded)

@@ -27,7 +27,7 @@ struct OpenAPIDocuments: Sendable {
             .map { self.resources.resources(group: $0.group, version: $0.version) }
     }
 
-    /// Those of them that can change.
+    /// Returns the custom resources that a version's document describes. Only these can change.
     func custom(_ name: String) -> [ResourceDefinition] {
         self.definitions(name)?.filter { $0.custom != nil } ?? []
     }

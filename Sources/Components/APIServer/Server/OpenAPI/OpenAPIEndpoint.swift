@@ -13,8 +13,8 @@ final class OpenAPIEndpoint: Sendable {
         var tag: String
     }
 
-    /// The media types that clients ask by. The first is also answered with: the `@` of the second, older one is no
-    /// part of a media type, and strict clients refuse it.
+    /// The protobuf media types that clients ask for. Responses always use the first, because the `@` in the older
+    /// second one is not valid in a media type, and strict clients reject it.
     private static let v2Protobuf = [
         "application/com.github.proto-openapi.spec.v2.v1.0+protobuf",
         "application/com.github.proto-openapi.spec.v2@v1.0+protobuf",
@@ -22,14 +22,14 @@ final class OpenAPIEndpoint: Sendable {
 
     /// The inputs of an OpenAPI document that can change.
     private enum Source: Hashable {
-        /// The custom resources of one version of a group: all others stay as they are.
+        /// The custom resources of one group version; built-in resources never change.
         case custom([ResourceDefinition])
-        /// Everything, and what other servers say of theirs, as they were at some version.
+        /// All resources, including the aggregated ones, identified by their change counters.
         case all(version: Int, generation: Int)
     }
 
     private let catalog: ResourceCatalog
-    /// Nil when registrations of other servers are not served.
+    /// The APIServices; nil if they are not served.
     private let services: APIServices?
     private let version: ServerVersion
     private let kept = Mutex<[String: (source: Source, document: Document)]>([:])
@@ -60,7 +60,7 @@ final class OpenAPIEndpoint: Sendable {
         let name = String(path.dropFirst("/openapi/v3/".count))
         guard let document = self.v3(name) else { return nil }
         var response = self.answer(document, type: "application/json", request: request)
-        // Who names the hash gets what it stands for, which never changes; who names an old one is sent on.
+        // The document for a given hash never changes. A request with an outdated hash is redirected.
         if let hash = request.query["hash"], !hash.isEmpty {
             guard hash == document.tag else { return Self.moved(to: Self.url(name, document)) }
             response.headers.set("cache-control", "public, immutable")
@@ -122,12 +122,13 @@ final class OpenAPIEndpoint: Sendable {
             .map { self.answer($0, type: Self.v2Protobuf[0], request: request) }
     }
 
-    /// One document of this server's groups and of others'.
+    /// Returns one OpenAPI 2 document for this server's groups and the aggregated ones.
     private func mergedV2() -> JSONValue {
         OpenAPIPart.merge(self.services?.remote.compactMap(\.offer?.openAPI) ?? [], into: self.documents.v2())
     }
 
-    /// - Parameter source: as it was before `make` reads it, so that what changes meanwhile is seen the next time.
+    /// Returns the cached document, or makes it again if its source has changed.
+    /// - Parameter source: taken before `make` runs, so that a concurrent change is noticed the next time.
     private func document(_ key: String, of source: Source, _ make: () -> [UInt8]?) -> Document? {
         if let known = self.kept.withLock({ $0[key] }), known.source == source { return known.document }
         let document = make().map { Document(bytes: $0, tag: Self.tag($0)) }

@@ -45,8 +45,8 @@ struct OpenAPIPart: Hashable, Sendable {
         }
     }
 
-    /// The document with these parts. What it says already stays: a path is its own, and a definition that a part has
-    /// otherwise gets another name, as Kubernetes' aggregator does it: `io.example.Thing_v2`.
+    /// Merges the parts into the document. Existing paths and definitions win. A conflicting definition of a part is
+    /// renamed, as by Kubernetes' aggregator: `io.example.Thing_v2`.
     static func merge(_ parts: [OpenAPIPart], into document: JSONValue) -> JSONValue {
         guard !parts.isEmpty, var merged = document.object else { return document }
         var paths = merged["paths"]?.object ?? [:]

@@ -40,7 +40,7 @@ struct OpenAPISchemas {
         return self.reference(to: schema)
     }
 
-    /// The messages that some messages are made of, with themselves, by name.
+    /// Returns the roots and all messages that they contain, sorted by name.
     static func reachable(from roots: [MessageSchema]) -> [MessageSchema] {
         var seen = Set(roots)
         var waiting = roots

@@ -2,13 +2,13 @@ internal import Documents
 internal import KubernetesAPI
 internal import Transport
 
-/// A configuration as a request for server-side apply brought it, with the options of the request.
+/// The applied configuration and the options of a server-side apply request.
 struct ApplyPatch: Sendable {
     static let type = "application/apply-patch+yaml"
 
     let config: JSONValue
     let fieldManager: String
-    /// Takes fields from others that have them otherwise.
+    /// True if the request takes over conflicting fields from other managers (`force`).
     let isForced: Bool
     /// Warnings from the request's field validation.
     let warnings: [String]

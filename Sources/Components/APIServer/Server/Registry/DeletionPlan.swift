@@ -41,7 +41,7 @@ enum DeletionPlan {
         Self.mark(&meta, grace: Self.gracePeriod(of: object, request: request, strategy: strategy) ?? 0, now: now)
         var marked = object
         marked.objectMeta = meta
-        // Watchers of a kind that is given time are first told that it is over.
+        // For gracefully deleted kinds, watchers first see an update that ends the grace period.
         let isTold = !strategy.isDeletedGracefully || Self.isOver(object, strategy)
         return isTold && meta.deletionGracePeriodSeconds == 0 && meta.finalizers.isEmpty ? .delete : .write(marked)
     }
@@ -55,7 +55,7 @@ enum DeletionPlan {
 
     private static func mark(_ meta: inout MetaV1.ObjectMeta, grace: Int64, now: Instant) {
         if let end = meta.deletionTimestamp?.instant {
-            // A shorter period counts from where the longer one does.
+            // A shorter grace period counts from the start of the longer one.
             let pending = meta.deletionGracePeriodSeconds ?? 0
             let sooner = pending > 0 ? end - .seconds(pending) + .seconds(grace) : min(end, now)
             meta.deletionTimestamp = MetaV1.Time(sooner)
@@ -63,13 +63,13 @@ enum DeletionPlan {
         } else {
             meta.deletionTimestamp = MetaV1.Time(now + .seconds(grace))
             meta.deletionGracePeriodSeconds = grace
-            // A deletion is a change of what is wanted; kinds without generations stay without.
+            // A deletion changes the desired state. Kinds without a generation do not get one.
             if meta.generation > 0 { meta.generation = meta.generation.plus(1) }
         }
     }
 
-    /// The time that an object is given: only pods are, and only those that a kubelet may be running. Nil of kinds that
-    /// go at once.
+    /// Returns the grace period in seconds. Only pods have one, and it is 0 unless a kubelet may be running the pod.
+    /// Returns nil for kinds that are deleted at once.
     static func gracePeriod(of object: Message, request: DeletionRequest, strategy: ResourceStrategy) -> Int64? {
         guard strategy.isDeletedGracefully, let pod = object.as(CoreV1.Pod.self) else { return nil }
         if pod.metadata.deletionTimestamp != nil, let wanted = request.gracePeriodSeconds {
@@ -80,7 +80,7 @@ enum DeletionPlan {
             ? 0 : Self.atLeastShortest(request.gracePeriodSeconds ?? pod.spec.terminationGracePeriodSeconds ?? 0)
     }
 
-    /// A negative period means the shortest that is not none.
+    /// Turns a negative grace period into the shortest nonzero one, one second.
     private static func atLeastShortest(_ seconds: Int64) -> Int64 { seconds < 0 ? 1 : seconds }
 
     /// The finalizers by which the garbage collector deals with the object's dependents.
@@ -105,7 +105,8 @@ enum DeletionPlan {
         return finalizers
     }
 
-    /// A namespace goes when its content is gone, which the namespace controller tells by its finalizer.
+    /// Returns the change for a namespace. It is deleted only once the namespace controller has emptied it and removed
+    /// its finalizer.
     private static func change(_ namespace: CoreV1.Namespace, finalizers: [String], now: Instant)
         -> ResourceStorage.Change
     {

@@ -4,11 +4,11 @@ internal import Wire
 
 /// The delete options, from the body and query of a DELETE.
 struct DeletionRequest: Sendable {
-    /// All that the client said, for those who are asked about the deletion.
+    /// The client's complete `DeleteOptions`, for admission.
     private(set) var options = MetaV1.DeleteOptions()
     var gracePeriodSeconds: Int64?
     var propagation: PropagationPolicy?
-    /// The deprecated way to ask for orphans.
+    /// The deprecated `orphanDependents` option.
     var orphansDependents: Bool?
     var preconditionUID: String?
     var preconditionResourceVersion: String?

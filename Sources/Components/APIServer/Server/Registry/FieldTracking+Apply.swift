@@ -5,9 +5,9 @@ internal import Wire
 
 /// Server-side apply of objects, which are merged as JSON.
 extension FieldTracking {
-    /// Merges what a manager wants into an object, and notes whose fields are whose.
-    /// - Parameter live: the object as it is, in the version that was asked for; an empty one where there is none.
-    /// - Returns: the object as it shall be, without defaults.
+    /// Merges an applied configuration into an object, and updates its managed fields.
+    /// - Parameter live: the current object in the requested version; an empty object if there is none.
+    /// - Returns: the merged object, without defaults.
     func apply(_ patch: ApplyPatch, to live: Message) throws -> Message {
         guard let custom = self.call.definition.custom, live.unstructured != nil else {
             return try self.apply(patch, to: live, empty: Message(live.schema)) {

@@ -4,7 +4,7 @@ internal import KubernetesAPI
 internal import Transport
 internal import Wire
 
-/// Keeps `metadata.managedFields` of creates, updates and patches: who writes a field owns it.
+/// Maintains `metadata.managedFields` on creates, updates and patches: the manager that writes a field owns it.
 struct FieldTracking {
     let call: ResourceCall
     /// The subresource written to: "scale" even when the parent object is the one changed.
@@ -28,7 +28,7 @@ struct FieldTracking {
     func update(_ object: inout Message, from old: Message) throws {
         let known = old.objectMeta.managedFields
         let sent = object.objectMeta.managedFields
-        // One empty entry asks for all to be forgotten; an address of a part cannot ask.
+        // A single empty entry clears all managed fields, except through a subresource.
         if self.subresource.isEmpty, sent.count == 1, sent.first?.underlying.isEmpty == true {
             object.objectMeta.managedFields = []
             return
@@ -39,7 +39,7 @@ struct FieldTracking {
         old.objectMeta.managedFields = []
         object.objectMeta.managedFields = []
         guard !managers.isEmpty, isSentAnew || object != old else {
-            // Whose managers were forgotten stays without until it is applied.
+            // An object whose managed fields were cleared stays without them until it is applied.
             object.objectMeta.managedFields = known
             return
         }
@@ -83,7 +83,7 @@ struct FieldTracking {
         if var custom = object.unstructured {
             let group = GroupVersionKind.parts(ofAPIVersion: apiVersion).group
             guard group == self.call.definition.group else { return nil }
-            // As without a webhook: what one renames between versions is not followed.
+            // This converts as if there were no webhook, so fields that one renames are not tracked.
             custom.apiVersion = apiVersion
             return custom.underlying
         }

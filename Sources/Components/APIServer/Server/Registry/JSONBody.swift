@@ -6,9 +6,9 @@ internal import Wire
 enum JSONBody {
     /// The keys that a text had twice.
     struct Duplicates {
-        /// The paths of those in JSON.
+        /// The paths of the duplicate keys in JSON.
         var json: [String] = []
-        /// Lines that say which those in YAML are.
+        /// The messages that describe the duplicate keys in YAML.
         var yaml: [String] = []
     }
 
@@ -22,7 +22,7 @@ enum JSONBody {
         return try Self.decode(value, duplicates: duplicates, as: schema, query: query)
     }
 
-    /// - Parameter refusal: makes the error of a cause, where that is not the usual one for bodies.
+    /// - Parameter refusal: makes the error for a cause; nil uses the usual error for request bodies.
     static func decode(
         _ value: JSONValue,
         duplicates: Duplicates = Duplicates(),
@@ -51,7 +51,7 @@ enum JSONBody {
         )
     }
 
-    /// Treats unknown and duplicate fields as the request wants it.
+    /// Ignores, warns of or rejects unknown and duplicate fields, according to the request's `fieldValidation`.
     static func judge(
         _ object: Message,
         unknown: [String],
@@ -59,7 +59,7 @@ enum JSONBody {
         query: QueryParameters,
         refusal: (String) -> StatusError
     ) throws -> RequestBody.Decoded {
-        // A field that is unknown and there twice counts as unknown alone.
+        // A field that is both unknown and duplicate is reported only as unknown.
         let known = duplicates.json.filter { !unknown.contains($0) }
         let strictErrors =
             unknown.map { "unknown field \"\($0)\"" } + known.map { "duplicate field \"\($0)\"" }
@@ -78,7 +78,7 @@ enum JSONBody {
         }
     }
 
-    /// The members that a text holds, which must be an object's.
+    /// Parses JSON or YAML, and throws unless it is an object.
     static func parseObject(
         _ bytes: [UInt8],
         isYAML: Bool,

@@ -26,13 +26,13 @@ struct ListQuery {
         }
     }
 
-    /// The revision to read at, or what stands for it.
+    /// The revision to read at, or one of the special `ReadRevision` values.
     var revision: Int64 {
         if let token = self.token { return max(token.revision, ReadRevision.newest) }
         // Any state will do.
         if self.resourceVersion == 0 { return ReadRevision.recent }
-        // The first page of a list that does not say how it means its version begins where that is: so all its pages
-        // are of one state that the client knows.
+        // A paged list without `resourceVersionMatch` is read at exactly its resource version, so that all its pages
+        // show one state that the client knows.
         let isExact = self.match == .exact || (self.match == nil && self.limit > 0)
         return isExact ? self.resourceVersion ?? ReadRevision.newest : ReadRevision.newest
     }

@@ -19,7 +19,7 @@ struct ObjectPatch: Sendable {
     /// Reads the patch from the body of a request.
     ///
     /// This is not an initializer, because the optimizer of Swift 6.3.1 crashed on the asynchronous one.
-    /// - Parameter definition: the resource that is patched; nil where it is of a kind beside the resource.
+    /// - Parameter definition: the resource that is patched; nil if the patch is for a subresource's own kind.
     static func read(_ request: ServerRequest, of definition: ResourceDefinition? = nil) async throws -> Self {
         let type = MediaRange(request.headers.first("content-type") ?? "")?.name ?? ""
         // Only the schema of a built-in kind says how its lists merge.
@@ -49,7 +49,7 @@ struct ObjectPatch: Sendable {
         }
     }
 
-    /// The object that the patch makes of `current`. What it says of name and namespace must fit.
+    /// Applies the patch to `current`. The result's name and namespace must match the path.
     func apply(to current: Message, _ call: ResourceCall) throws -> RequestBody.Decoded {
         let original = current.jsonValue
         let patched: JSONValue
@@ -71,7 +71,8 @@ struct ObjectPatch: Sendable {
         return decoded
     }
 
-    /// A patch whose result is no object of the kind. Of a strategic one the patch is shown, of others the result.
+    /// Returns the error for a patch whose result cannot be decoded. It quotes a strategic merge patch itself, and the
+    /// result of any other patch.
     private func invalid(_ patched: JSONValue, cause: String) -> StatusError {
         let members = (patched.object?.members ?? []).sorted { $0.key < $1.key }.map { ($0.key, $0.value) }
         let shown = self.type == Self.strategic ? self.document.goText : JSONValue.object(JSONObject(members)).text

@@ -3,23 +3,23 @@ internal import KubernetesAPI
 internal import Store
 internal import Wire
 
-/// Reads the objects that a request selects, some at a time, all as they were at one revision of the store.
+/// Reads the objects that a request selects in batches, all at one revision of the store.
 ///
-/// A copy reads on from the same place.
+/// A copy of the reader continues from the same position.
 struct ObjectReader: Sendable {
-    /// So many bytes of objects are returned together, roughly: enough to make each read worth its while.
+    /// The approximate size of one batch in bytes, large enough to make each read efficient.
     private static let pieceBytes = ListPage.bytesMax
     private static let countMax = 10_000
 
     let call: ResourceCall
     let selector: ObjectSelector
     private let store: any KeyValueStore
-    /// Finds what is selected, and the text that it goes by; nil where all must be looked at.
+    /// The index and the field value to look up; nil if all objects must be scanned.
     private let index: (FieldIndex, String)?
     /// Index results not yet returned; nil until the index is queried.
     private var found: ArraySlice<StoredValue>?
     private let isContinued: Bool
-    /// The prefix that continue tokens count from.
+    /// The key prefix that continue tokens are relative to.
     private let prefix: [UInt8]
     private let end: [UInt8]
     private var start: [UInt8]
@@ -41,7 +41,7 @@ struct ObjectReader: Sendable {
     /// Reads from the embedded store never suspend, so the reader itself has to give way to other requests.
     private var slice = TimeSlice()
 
-    /// - Parameter options: say where to begin; nil: with the first object, as things are now.
+    /// - Parameter options: the revision and position to start at; nil starts at the first object of the latest state.
     init(
         call: ResourceCall,
         selector: ObjectSelector,
@@ -49,12 +49,12 @@ struct ObjectReader: Sendable {
         options: ListQuery? = nil
     ) {
         let keys = call.codec.keys
-        // Tokens count from where the collection begins.
+        // Continue tokens are relative to the start of the collection.
         let range = options?.token == nil ? selector.range(in: keys) : keys.range(namespace: call.namespace)
         self.call = call
         self.selector = selector
         self.store = objects.store
-        // The index knows the newest state, and does not know where a list was broken off.
+        // The index holds only the latest state, and cannot resume a paged list.
         let index = options?.token == nil && options?.revision ?? 0 <= 0 ? objects.index : nil
         self.index = index.flatMap { index in selector.fields.requiredValue(of: index.field).map { (index, $0) } }
         self.texts = call.storedSchema == call.definition.schema ? selector.fields.texts(of: call.storedSchema) : []
@@ -68,7 +68,7 @@ struct ObjectReader: Sendable {
         self.left = limit > 0 ? limit : .max
     }
 
-    /// The next objects: there are none only at the end.
+    /// Returns the next batch of objects, which is empty only at the end.
     mutating func next() async throws -> [StoredValue] {
         var selected: [StoredValue] = []
         var bytes = 0
@@ -93,9 +93,8 @@ struct ObjectReader: Sendable {
         return selected
     }
 
-    /// Shows the next objects where they lie in the store, so that they need not be copied twice.
-    /// - Returns: whether that can be: not where some are left out, nor where they lie elsewhere. Then ask for the
-    ///   `next`.
+    /// Passes the next objects to `body` directly from the store's memory, so that they are not copied twice.
+    /// - Returns: false if the list is filtered or limited, or the store cannot do that. Use `next()` then.
     mutating func show(_ body: (_ value: Span<UInt8>, _ modRevision: Int64) -> Void) async throws -> Bool {
         guard self.selector.isEverything, self.index == nil, !self.isLimited else { return false }
         try await self.slice.yieldIfUsedUp()
@@ -119,15 +118,15 @@ struct ObjectReader: Sendable {
         return true
     }
 
-    /// The limit is reached, and there is more.
+    /// Sets the continue token and the remaining count, when the limit is reached before the end.
     private mutating func breakOff() async {
         self.token = self.token(from: self.start)
         guard self.selector.isEverything else { return }
-        // Who asks can do without it.
+        // The count is optional, so an error is ignored.
         self.remainingCount = try? await self.store.count(start: self.start, end: self.end, revision: self.revision)
     }
 
-    /// These objects and all that follow.
+    /// Returns a page with `values` and all remaining objects.
     mutating func rest(after values: [StoredValue] = []) async throws -> ObjectPage {
         var page = ObjectPage(items: values)
         while !self.isAtEnd { page.items += try await self.next() }
@@ -170,7 +169,7 @@ struct ObjectReader: Sendable {
         }
     }
 
-    /// Says in Kubernetes' words why a revision cannot be read.
+    /// Runs a read, and translates errors about its revision into Kubernetes' errors.
     private func reading<Result>(_ body: () async throws -> Result) async throws -> Result {
         do {
             return try await body()
@@ -184,7 +183,8 @@ struct ObjectReader: Sendable {
         }
     }
 
-    /// The history that the list began in is gone; the token in the answer goes on with what is there now.
+    /// The error for a continue token whose revision was compacted. It carries a token that continues at the latest
+    /// state.
     private var inconsistentContinuation: StatusError {
         var error = StatusError.expired(
             "The provided continue parameter is too old to display a consistent list result. You can start a new "
@@ -199,7 +199,7 @@ struct ObjectReader: Sendable {
         return error
     }
 
-    /// Decodes the object only where its stored bytes leave something open.
+    /// True if the selector matches. The object is decoded only if its stored bytes do not settle that.
     private func selects(_ value: StoredValue) throws -> Bool {
         if self.selector.isEverything { return true }
         var openFields = self.selector.fields.requirements.count

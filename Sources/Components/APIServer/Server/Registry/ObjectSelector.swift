@@ -3,7 +3,7 @@ internal import Wire
 
 /// The selector that picks a request's objects from a collection.
 struct ObjectSelector: Sendable {
-    /// "" for all namespaces.
+    /// The namespace; "" for all namespaces.
     var namespace: String
     var labels: LabelSelector
     var fields: FieldSelector
@@ -33,10 +33,10 @@ struct ObjectSelector: Sendable {
         }
     }
 
-    /// Every object of the namespace is selected, so none needs a look inside.
+    /// True if every object of the namespace is selected, so that none has to be decoded.
     var isEverything: Bool { self.labels.isEverything && self.fields.isEverything }
 
-    /// The key of the one object that can be meant; nil where there may be more.
+    /// Returns the key of the only object that can match; nil if several can.
     func onlyKey(in keys: ResourceKeys) -> [UInt8]? {
         guard !keys.isNamespaced || !self.namespace.isEmpty,
             let name = self.fields.requiredValue(of: "metadata.name")
@@ -44,7 +44,7 @@ struct ObjectSelector: Sendable {
         return keys.key(namespace: self.namespace, name: name)
     }
 
-    /// The narrowest range with the keys of all objects that can be meant.
+    /// Returns the narrowest key range that contains all objects that can match.
     func range(in keys: ResourceKeys) -> (start: [UInt8], end: [UInt8]) {
         guard let key = self.onlyKey(in: keys) else { return keys.range(namespace: self.namespace) }
         return (key, key + [0])

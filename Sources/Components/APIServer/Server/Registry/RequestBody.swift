@@ -20,13 +20,13 @@ enum RequestBody {
         var warnings: [String]
     }
 
-    /// The object of the body; one of `definition` unless the body names another kind that `schemas` knows.
+    /// Decodes the request body as an object of this kind.
     static func decode(_ request: ServerRequest, as kind: MessageSchema) async throws -> Decoded {
         let encoding = try Self.encoding(request)
         return try Self.decode(try await request.body(), encoding: encoding, as: kind, query: request.query)
     }
 
-    /// The object of the body, of a resource's kind.
+    /// Decodes the request body as an object of the resource's kind.
     static func decode(_ request: ServerRequest, of definition: ResourceDefinition) async throws -> Decoded {
         guard definition.custom != nil else { return try await Self.decode(request, as: definition.schema) }
         let encoding = try Self.encoding(request)
@@ -109,13 +109,13 @@ enum RequestBody {
         )
     }
 
-    /// The refusal of a body of which kind and version are known.
+    /// Returns the error for an undecodable body whose kind and version are known.
     static func unreadable(_ kind: String, apiVersion: String, expected: String, cause: String) -> StatusError {
         let version = GroupVersionKind(apiVersion: apiVersion, kind: kind).version
         return .badRequest("\(kind) in version \"\(version)\" cannot be handled as a \(expected): \(cause)")
     }
 
-    /// The refusal of a body of which not even the kind is known.
+    /// Returns the error for an undecodable body whose kind is unknown.
     static func unrecognized(_ bytes: [UInt8], expected: String, cause: String) -> StatusError {
         .badRequest(
             "the object provided is unrecognized (must be of type \(expected)): \(cause) "

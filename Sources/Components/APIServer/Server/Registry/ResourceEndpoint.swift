@@ -18,7 +18,7 @@ struct ResourceEndpoint: Sendable {
             throw StatusError.terminating(call.groupResource, verb.rawValue)
         }
         guard !verb.needsName || !call.name.isEmpty else { throw StatusError.methodNotAllowed }
-        // Over all namespaces there is only reading.
+        // Requests across all namespaces can only read.
         let isAcross = call.definition.isNamespaced && call.namespace.isEmpty
         guard !isAcross || verb == .list || verb == .watch else { throw StatusError.methodNotAllowed }
         let representation = try Negotiation.choose(for: call, hasMessage: call.definition.custom == nil)

@@ -83,7 +83,7 @@ extension ResourceService {
         meta.selfLink = ""
     }
 
-    /// A name from its beginning, cut so that it stays within the longest that every kind accepts.
+    /// Appends a suffix to a `generateName` prefix, which is truncated so that the name has at most 63 bytes.
     private static func generatedName(_ base: String, _ suffix: String) -> String {
         String(decoding: base.utf8.prefix(63 - suffix.utf8.count), as: UTF8.self) + suffix
     }

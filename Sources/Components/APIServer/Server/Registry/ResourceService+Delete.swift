@@ -28,7 +28,7 @@ extension ResourceService {
         return encoder.response(try encoder.encode(outcome.object), status: status)
     }
 
-    /// - Parameter isAdmitted: admission has seen what asks for the deletion.
+    /// - Parameter isAdmitted: true if admission has already run on the request that causes the deletion.
     @discardableResult
     func delete(
         _ call: ResourceCall,
@@ -55,7 +55,7 @@ extension ResourceService {
         return outcome
     }
 
-    /// Deletes a marked object whose time is over. If another was faster, it is gone just the same.
+    /// Deletes a marked object whose grace period is over. It is not an error if the object is already gone.
     private func remove(_ marked: Message, _ call: ResourceCall) async throws -> Message {
         let strategy = call.codec.definition.strategy
         do {
@@ -66,14 +66,13 @@ extension ResourceService {
                 }
             if case .deleted(let object) = outcome { return object }
         } catch let error as StatusError where error.reason == .notFound {
-            // That is what was wanted.
+            // The object is already gone, as intended.
         }
         return marked
     }
 
-    /// Deletes what lies under a key that is lost, or is damaged. Nothing is known of it but its name, so that neither
-    /// finalizers nor a grace period hold it. Kubernetes does it with
-    /// `ignoreStoreReadErrorWithClusterBreakingPotential` only.
+    /// Deletes an object that is damaged or whose encryption key is lost. Only its name is known, so neither finalizers
+    /// nor a grace period apply. Kubernetes does this only with `ignoreStoreReadErrorWithClusterBreakingPotential`.
     private func deleteClosed(
         _ call: ResourceCall,
         _ request: DeletionRequest,
@@ -108,7 +107,7 @@ extension ResourceService {
         try await self.admission.validate(&attributes)
     }
 
-    /// Refuses a deletion that is meant for another object, or another state of it.
+    /// Checks a deletion's preconditions on the object's UID and resource version.
     static func check(_ request: DeletionRequest, object: Message, in call: ResourceCall) throws {
         let meta = object.objectMeta
         let properties = [
@@ -117,7 +116,7 @@ extension ResourceService {
         ]
         for (name, wanted, found, fate) in properties {
             guard let wanted, wanted != found else { continue }
-            // Kubernetes deletes these two in a way, and with words, of their own.
+            // Kubernetes has separate deletion code, with different messages, for these two kinds.
             if ["Namespace", "CustomResourceDefinition"].contains(call.definition.kind) {
                 let cause = "Precondition failed: \(name) in precondition: \(wanted), \(name) in object meta: \(found)"
                 throw StatusError.conflict(call.groupResource, call.name, cause)

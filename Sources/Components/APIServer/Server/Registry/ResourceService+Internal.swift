@@ -3,13 +3,13 @@ internal import KubernetesAPI
 internal import Transport
 internal import Wire
 
-/// Writes of the server itself, by the rules that hold for everybody.
+/// The server's own writes, which follow the same rules as those of clients.
 extension ResourceService {
     /// The server's own identity.
     static let user = User(name: "system:apiserver", groups: [User.mastersGroup, User.authenticatedGroup])
 
-    /// A call as if a client had made it.
-    /// - Parameter request: that of the client on whose behalf it is made; nil for the server's own.
+    /// Returns a call as if a client had made it.
+    /// - Parameter request: the client request on whose behalf the call is made; nil for the server's own calls.
     func internalCall<T: TypedMessage>(
         _ type: T.Type,
         namespace: String,
@@ -50,7 +50,7 @@ extension ResourceService {
         }
     }
 
-    /// Creates an object, or makes the one of its name what `object` says.
+    /// Creates an object, or replaces the existing one of the same name.
     func put<T: TypedMessage>(_ object: T) async throws {
         let meta = object.underlying.objectMeta
         let call = try self.internalCall(T.self, namespace: meta.namespace, name: meta.name)

@@ -3,7 +3,7 @@ internal import Wire
 
 extension ResourceService {
     /// Runs admission on a subresource's object: a Scale, Binding, Eviction or TokenRequest.
-    /// - Parameter old: what it was, where it changes.
+    /// - Parameter old: the previous object, for an update.
     func admitted<T: TypedMessage>(
         _ part: T,
         from old: T? = nil,

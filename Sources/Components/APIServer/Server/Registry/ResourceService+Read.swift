@@ -19,7 +19,7 @@ extension ResourceService {
         return encoder.response(try encoder.encode(value))
     }
 
-    /// Waits for no one: a revision that this store has not reached is answered with a timeout, as Kubernetes does.
+    /// Throws a timeout error, as Kubernetes does, if the store has not reached the revision. It does not wait.
     func requireRevision(_ text: String?) async throws {
         guard let text, text != "0" else { return }
         try await self.requireRevision(try ListQuery.revision(text))

@@ -30,9 +30,9 @@ extension ResourceService {
             && error.status.details?.kind == call.definition.plural
     }
 
-    /// Changes an object, or its subresource, by what `edit` makes of it in the version that was asked for.
-    /// - Parameter subresource: as whose write the fields are noted, where that is not the call's own: then admission
-    ///   has seen what was asked.
+    /// Updates an object or its subresource with `edit`, which works on the requested version.
+    /// - Parameter subresource: the subresource to record in the managed fields, if it is not the call's own. The
+    ///   caller has then already run admission.
     func change(
         _ call: ResourceCall,
         noting subresource: String? = nil,
@@ -41,14 +41,14 @@ extension ResourceService {
         try await self.rewrite(call, isAdmitted: subresource != nil) { served in
             var edited = try await edit(served)
             ObjectRules.deduplicateOwners(of: &edited, call)
-            // What defaults add is the writer's too.
+            // Defaulted fields also belong to the writer.
             ObjectRules.setDefaults(&edited)
             try FieldTracking(call, subresource: subresource, now: self.clock.now()).update(&edited, from: served)
             return edited
         }
     }
 
-    /// The same for an edit that sets defaults and keeps account of managed fields itself.
+    /// Updates an object like `change`, but `edit` itself sets the defaults and updates the managed fields.
     func rewrite(
         _ call: ResourceCall,
         isAdmitted: Bool = false,
@@ -60,7 +60,7 @@ extension ResourceService {
         do {
             let outcome = try await self.objects(of: call)
                 .update(namespace: call.namespace, name: call.name, isDryRun: isDryRun) { old in
-                    // Another write came between: what was taken for the object as it was is of no use.
+                    // Another write came first, so the allocations of the previous attempt are released.
                     if let lost = attempt { await admission.undo(lost) }
                     attempt = nil
                     let edited = try await edit(call.served(old))
@@ -75,7 +75,7 @@ extension ResourceService {
                     )
                 }
             if let attempt, !isDryRun { await self.settle(attempt, outcome: outcome, in: call) }
-            // An update that takes the last finalizer off is answered with what it made of the object.
+            // An update that removes the last finalizer is answered with the updated object.
             if case .deleted = outcome, let attempt { return attempt.object }
             return outcome.object
         } catch {
@@ -94,7 +94,7 @@ extension ResourceService {
         }
     }
 
-    /// An object is gone: others may have what it held.
+    /// Releases what a deleted object held, such as a Service's cluster IPs.
     func release(_ object: Message, _ call: ResourceCall) async {
         let call = call.withoutSubresource
         await self.admission.settle(
@@ -103,7 +103,7 @@ extension ResourceService {
     }
 
     /// The change that results from an update after all rules have run.
-    /// - Parameter attempt: becomes what admission has seen, also where this throws.
+    /// - Parameter attempt: is set to the admission attributes, even if this throws.
     private func step(
         from old: Message,
         to sent: Message,
@@ -142,8 +142,8 @@ extension ResourceService {
         ObjectPreparation.update(&object, from: old, subresource: call.subresource, self.features)
     }
 
-    /// A write that changes nothing but the times of managed fields changes nothing: values may be written otherwise
-    /// than they are kept.
+    /// Restores the timestamps of managed fields if nothing else differs, so that the write is a no-op. They can differ
+    /// because a value may be sent in another form than it is stored in.
     private static func keepTimes(_ object: inout Message, _ old: Message) {
         var same = object
         same.objectMeta.managedFields = old.objectMeta.managedFields
@@ -197,7 +197,7 @@ extension ResourceService {
         object.objectMeta = meta
     }
 
-    /// Deletion was asked for, and nothing holds the object any longer.
+    /// True if deletion was requested and nothing blocks it any longer.
     static func isReadyToGo(_ object: Message) -> Bool {
         let meta = object.objectMeta
         guard meta.deletionTimestamp != nil, meta.finalizers.isEmpty else { return false }

@@ -15,7 +15,7 @@ extension ResourceService {
         }
         // The initial events must not be older than the resource version.
         if options.sendsInitialEvents == true { try await self.requireRevision(options.resourceVersion) }
-        // A frame is a line, whoever looks at it.
+        // Each event must be one line, so it is never pretty-printed.
         var encoder = encoder
         encoder.representation.isPretty = false
         let (selector, keys) = (try ObjectSelector(call), call.codec.keys)
@@ -29,7 +29,7 @@ extension ResourceService {
             clock: self.clock,
             namespacePrefix: isInNamespace ? keys.range(namespace: selector.namespace).start : nil
         )
-        // The definition may have changed before the cache could be told.
+        // The CRD may have changed before the cache could be told.
         if call.definition.custom != nil { self.endWatchesOfOldDefinitions() }
         let start: WatchSession.Start
         do {
@@ -50,7 +50,7 @@ extension ResourceService {
         return response
     }
 
-    /// Watches of custom resources end with the definition that they began under.
+    /// Ends the watches of custom resources whose CRD has changed since they began.
     func endWatchesOfOldDefinitions() {
         self.watchCaches.keep(custom: Set(self.resources.resources.compactMap(\.custom)))
     }
@@ -59,7 +59,7 @@ extension ResourceService {
         let query = call.query
         _ = try query.integer("limit")
         var seconds = try query.integer("timeoutSeconds") ?? 0
-        // Watches without an end of their own are ended at different times, so that not all come back at once.
+        // Watches without a timeout get a random one, so that their clients do not all reconnect at once.
         if seconds <= 0 { seconds = self.randomWatchSeconds() }
         try ListQuery.checkWatch(query)
         if let text = query["resourceVersion"] { _ = try ListQuery.revision(text) }

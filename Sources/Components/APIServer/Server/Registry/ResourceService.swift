@@ -83,7 +83,7 @@ final class ResourceService: Sendable {
         }
     }
 
-    /// Half an hour to an hour.
+    /// Returns a random watch timeout of 30 to 60 minutes, in seconds.
     func randomWatchSeconds() -> Int64 {
         self.random.withLock { 1800 + Int64($0.next() % 1800) }
     }

@@ -8,12 +8,13 @@ struct KubeletReading: Sendable {
         var name: String
     }
 
-    /// Nil where the kubelet does not say all of it.
+    /// The node's usage; nil if the kubelet's metrics for it are incomplete.
     private(set) var node: UsagePoint?
-    /// The containers by name. Of a pod that is not known whole, as one that has just begun, there is nothing.
+    /// The usage of each pod's containers, by name. Pods with incomplete metrics, as just after their start, are
+    /// omitted.
     private(set) var pods: [PodName: [String: UsagePoint]] = [:]
 
-    /// - Parameter time: counts for numbers that bear no time of their own.
+    /// - Parameter time: the timestamp for samples that have none.
     init(_ text: String, at time: Instant) {
         var node = UsagePoint(time: time)
         for sample in text.split(separator: "\n").lazy.compactMap({ MetricsSample($0) }) {

@@ -57,7 +57,7 @@ struct ResourceMetricsEndpoint: Sendable {
 
     private func node(_ name: String, _ known: UsageRounds) async throws -> Message {
         guard let node = try await self.stored.find(CoreV1.Node.self, name: name) else {
-            // So metrics-server calls a node that there is not.
+            // This is the resource name that metrics-server reports for a missing node.
             throw StatusError.notFound(GroupResource(group: "", resource: "node"), name)
         }
         guard let metrics = known.metrics(of: node, now: self.clock.now()) else {

@@ -6,7 +6,7 @@ struct Usage: Hashable, Sendable {
     /// The end of the window.
     var time: Instant
     var window: Duration
-    /// Billionths of a processor.
+    /// The CPU usage in nanocores.
     var processorNanos: Int64
     var workingSetBytes: Int64
 

@@ -5,7 +5,7 @@ internal import NIOCore
 internal import Synchronization
 internal import Transport
 
-/// Knows what nodes and pods use, by asking their kubelets for as long as anybody wants to know.
+/// Collects the usage of nodes and pods by scraping their kubelets, for as long as clients ask for it.
 final class UsageCollector: Sendable {
     private static let path = "/metrics/resource"
     private static let timeout = Duration.seconds(10)
@@ -42,7 +42,7 @@ final class UsageCollector: Sendable {
         return self.state.withLock { $0.rounds }
     }
 
-    /// Answers questions until the task is cancelled.
+    /// Scrapes kubelets on demand until the task is cancelled.
     func run() async {
         for await _ in self.questions.stream {
             await withDiscardingTaskGroup { group in
@@ -52,7 +52,7 @@ final class UsageCollector: Sendable {
                 }
                 group.cancelAll()
             }
-            // What was known would be old when somebody asks again. Who asks just now takes it as it is.
+            // The data would be stale by the next request. A request in progress still gets it as it is.
             self.state.withLock { state in
                 if state.rounds.isIdle(now: self.clock.steady()) { state = State() }
             }

@@ -5,7 +5,7 @@ struct UsageHistory: Sendable {
     private let nodeTrack: UsageTrack?
     private let pods: [PodName: [String: UsageTrack]]
 
-    /// - Parameter known: what was known before.
+    /// - Parameter known: the previous history, if any.
     init(_ reading: KubeletReading, after known: UsageHistory?) {
         self.nodeTrack = reading.node.map { UsageTrack($0, after: known?.nodeTrack) }
         self.pods = Dictionary(

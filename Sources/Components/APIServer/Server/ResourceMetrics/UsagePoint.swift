@@ -2,7 +2,7 @@ internal import Core
 
 /// A usage sample of a node or container at one point in time.
 struct UsagePoint: Hashable, Sendable {
-    /// A kubelet's name for a number, without `node_` or `container_`.
+    /// The name of a kubelet metric, without the prefix `node_` or `container_`.
     enum Measure: String {
         case processorSeconds = "cpu_usage_seconds_total"
         case workingSetBytes = "memory_working_set_bytes"
@@ -16,10 +16,10 @@ struct UsagePoint: Hashable, Sendable {
     var processorNanoseconds: UInt64 = 0
     var workingSetBytes: UInt64 = 0
 
-    /// Whoever runs has used both.
+    /// True if both CPU time and memory are nonzero, as they are for anything that runs.
     var isComplete: Bool { self.processorNanoseconds > 0 && self.workingSetBytes > 0 }
 
-    /// Takes a number over; one that none of its kind can be leaves the point as it was.
+    /// Records a sample. A value that is out of range for its measure is ignored.
     mutating func note(_ measure: Measure, _ sample: MetricsSample) {
         switch measure {
         case .processorSeconds:

@@ -1,20 +1,20 @@
 internal import Core
 internal import KubernetesAPI
 
-/// Decides which kubelets are asked when, and keeps what they said.
+/// Schedules the scrapes of kubelets, and keeps their results.
 ///
-/// The first round comes with the first question, the second soon after it, so that there are rates; then the rounds
-/// grow rarer. Nodes whose kubelets fail are unknown until they have answered twice again.
+/// The first round starts with the first request, and the second soon after, so that there are rates. Then the rounds
+/// become less frequent. A node whose kubelet fails has no usage until it has answered twice again.
 struct UsageRounds: Sendable {
     /// The time between rounds, once they are regular.
     static let interval = Duration.seconds(15)
-    /// The time between the first two.
+    /// The time between the first two rounds.
     private static let firstPause = Duration.seconds(1)
     /// The idle timeout: scraping continues this long after the last request.
     private static let interest = Duration.seconds(300)
     /// Maximum time the first request waits for unresponsive kubelets.
     private static let firstScrapeTimeout = Duration.seconds(3)
-    /// Kubelets that are asked at the same time.
+    /// The maximum number of concurrent scrapes.
     private static let workersMax = 64
 
     private var asked: Instant?
@@ -30,16 +30,16 @@ struct UsageRounds: Sendable {
     /// The usage history of a node and its pods.
     subscript(node: String) -> UsageHistory? { self.histories[node] }
 
-    /// Somebody wants to know.
+    /// Records a request for metrics, which keeps the scraping going.
     mutating func ask(now: Instant) { self.asked = now }
 
-    /// Nobody has wanted to know for long.
+    /// True if no client has asked for metrics within the idle timeout.
     func isIdle(now: Instant) -> Bool {
         self.asked.map { now - $0 >= Self.interest } ?? true
     }
 
-    /// Begins a round over all nodes but those that have not answered in the last.
-    /// - Returns: how many more workers are to take nodes, and when the next round is due.
+    /// Begins a round over all nodes except those whose last scrape is still running.
+    /// - Returns: the number of additional workers to start, and the time until the next round.
     mutating func begin(_ nodes: [CoreV1.Node], now: Instant) -> (workers: Int, pause: Duration) {
         let names = Set(nodes.map(\.metadata.name))
         self.nodes = names
@@ -63,8 +63,8 @@ struct UsageRounds: Sendable {
         return node
     }
 
-    /// Takes over what the kubelet of a node said; nil when it failed.
-    /// - Returns: whether it had not failed before.
+    /// Records the result of a node's scrape; `reading` is nil if the scrape failed.
+    /// - Returns: true if the scrape failed and the previous one had not.
     @discardableResult
     mutating func note(_ reading: KubeletReading?, of node: String) -> Bool {
         self.busy.remove(node)

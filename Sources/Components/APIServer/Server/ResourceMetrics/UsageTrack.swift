@@ -2,14 +2,14 @@ internal import Core
 
 /// The last two points of a node or a container, between which its rate is taken. The rules are metrics-server's.
 struct UsageTrack: Hashable, Sendable {
-    /// A container that has run for so long is measured from its start: it was not there at the last reading, and what
-    /// it uses in its first seconds says little.
+    /// The ages at which a container is measured from its start: it did not exist at the last reading, but its first
+    /// seconds alone would say little.
     private static let youth = Duration.seconds(10)..<UsageRounds.interval
 
     private let last: UsagePoint
     private let previous: UsagePoint?
 
-    /// - Parameter known: what was known of the node, or of a container of this name, before.
+    /// - Parameter known: the previous track of the node, or of a container of this name.
     init(_ point: UsagePoint, after known: UsageTrack?) {
         self.last = point
         if Self.youth.contains(point.time - point.start) {
@@ -26,7 +26,7 @@ struct UsageTrack: Hashable, Sendable {
     /// True if there are two samples to form a window.
     var hasWindow: Bool { self.previous != nil }
 
-    /// Nil while there is but one point, or when the counter has begun anew.
+    /// The usage; nil while there is only one sample, or after the counter was reset.
     var usage: Usage? {
         guard let previous = self.previous, self.last.start >= previous.start,
             self.last.processorNanoseconds >= previous.processorNanoseconds

@@ -2,7 +2,7 @@ internal import NIOCore
 internal import Streams
 internal import Transport
 
-/// Compresses large answers for clients that take it, as Kubernetes does: quickly rather than well.
+/// Compresses large responses for clients that accept it. As in Kubernetes, it favors speed over size.
 enum ContentCoding {
     /// Smaller answers are not worth the time.
     private static let bytesMin = 128 * 1024
@@ -32,7 +32,7 @@ enum ContentCoding {
         try await response.write(stream.finish())
     }
 
-    /// Says in an answer's headers that it is compressed.
+    /// Sets the headers of a compressed response.
     static func tell(_ headers: inout HTTPHeaders) {
         headers.set("content-encoding", "gzip")
         headers.append("vary", "Accept-Encoding")

@@ -27,7 +27,7 @@ struct ListEncoder: Sendable {
         return self.writer.list(try await self.items(page.items), metadata)
     }
 
-    /// A list of objects that were made, not read.
+    /// Encodes a list of objects that were computed rather than read from the store.
     func encode(_ objects: [Message], revision: Int64) async throws -> ByteBuffer {
         let items = try await self.writer.items(objects) {
             self.writer.item(VersionConversion.convert($0, to: self.encoder.call.definition.schema))

@@ -21,13 +21,13 @@ struct ListPieces: ResponsePieces {
 
     /// - Parameters:
     ///   - values: the first objects, which the reader has read.
-    ///   - reader: reads on after them.
+    ///   - reader: reads the remaining objects.
     init(encoder: ListEncoder, values: [StoredValue], reader: ObjectReader) async throws {
         self.encoder = encoder
         self.reader = reader
         self.values = values
-        // All is read twice where the length, or where the list goes on, is to be known before: reading costs less than
-        // sending, by far.
+        // If the length or the continue token is needed up front, everything is read twice. Reading costs far less than
+        // sending.
         var (itemBytes, ahead, areShown) = (0, reader, false)
         if encoder.writer.startsWithLength {
             for item in try await encoder.items(values) { itemBytes += item.count }
@@ -67,7 +67,7 @@ struct ListPieces: ResponsePieces {
         return areEnveloped ? bytes : nil
     }
 
-    /// The next items, from where they lie in the store; nil, with nothing read, where they must be read as values.
+    /// Returns the next items directly from the store's bytes; nil, with nothing read, if they must be read as values.
     private mutating func shownPiece() async throws -> ByteBuffer? {
         var buffer = ByteBuffer()
         buffer.reserveCapacity(2 * ListPage.bytesMax)

@@ -21,7 +21,7 @@ struct ListWriter: Sendable {
     /// The reference time for ages in tables.
     let now: Instant
 
-    /// A protobuf list says its length before all else.
+    /// True for protobuf lists, whose total length precedes the items.
     var startsWithLength: Bool { self.representation.encoding == .protobuf }
 
     /// True if each item is converted from JSON to an entry of a YAML sequence.
@@ -113,7 +113,7 @@ struct ListWriter: Sendable {
         return items
     }
 
-    /// A list that is there as a whole.
+    /// Encodes a complete list in one buffer.
     func list(_ items: [ListItem], _ metadata: MetaV1.ListMeta) -> ByteBuffer {
         if self.isYAML, items.isEmpty {
             return ByteBuffer(bytes: MessageBytes.finish(self.emptyText(metadata), self.representation))

@@ -14,8 +14,8 @@ enum Negotiation {
     /// The media types of watches.
     static let watchTypes = [Representation.Encoding.json, .protobuf].map { "\($0.rawValue);stream=watch" }
 
-    /// The first of what the client accepts that can be given; nil when there is none.
-    /// - Parameter hasMessage: whether the object itself can be given as protobuf.
+    /// Returns the first representation in `Accept` that the server can produce; nil if there is none.
+    /// - Parameter hasMessage: whether the object itself can be encoded as protobuf.
     static func choose(_ request: ServerRequest, forms: Forms, hasMessage: Bool = true) -> Representation? {
         let headers = request.headers.all("accept")
         let isPretty = Self.isPretty(request)
@@ -32,9 +32,9 @@ enum Negotiation {
         return nil
     }
 
-    /// The form of an answer about a resource's objects, which can also be had as a table or without all but metadata.
-    /// - Parameter hasMessage: whether the object itself can be given as protobuf.
-    /// - Throws: where there is none that the client accepts, or none of what it asks for.
+    /// Chooses the representation of a resource's objects, which may also be a Table or partial metadata.
+    /// - Parameter hasMessage: whether the object itself can be encoded as protobuf.
+    /// - Throws: if the client accepts no available representation, or the chosen one does not fit the request.
     static func choose(for call: ResourceCall, hasMessage: Bool) throws -> Representation {
         let forms: Forms = [.table, .partialMetadata]
         guard let representation = Self.choose(call.request, forms: forms, hasMessage: hasMessage) else {
@@ -44,9 +44,9 @@ enum Negotiation {
         return representation
     }
 
-    /// Holds the form that was chosen against what is asked for.
-    /// - Throws: as Kubernetes answers: 400 where a table shall hold what none does, 406 where the metadata of one
-    ///   object is wanted of a list, or a list of one object.
+    /// Checks that the chosen form fits the request.
+    /// - Throws: as Kubernetes does: 400 for a Table with an invalid `includeObject`, and 406 if one object's metadata
+    ///   is requested for a list, or a metadata list for one object.
     static func check(_ form: Representation.Form, of request: ServerRequest, for definition: ResourceDefinition) throws
     {
         let isList = request.info.verb == "list"
@@ -75,7 +75,8 @@ enum Negotiation {
         return Self.refusal(call.request)
     }
 
-    /// The refusal by a path of Kubernetes' own kinds, which goes by media types first and then by parameters.
+    /// Returns the 406 error for built-in kinds, for which Kubernetes checks media types first and then their
+    /// parameters.
     static func refusal(_ request: ServerRequest) -> StatusError {
         let names = MediaRange.list(request.headers.all("accept")).map(\.name)
         guard !names.contains(where: { RequestBody.accepted.contains($0) || $0 == "*/*" }) else {
@@ -100,7 +101,7 @@ enum Negotiation {
         }
     }
 
-    /// Asked for, or the client is one that people look at.
+    /// True if the `pretty` parameter says so or, without it, if the client is curl, Wget or a browser.
     private static func isPretty(_ request: ServerRequest) -> Bool {
         if let asked = request.query["pretty"] { return GoSyntax.bool(asked) ?? false }
         let agent = request.headers.first("user-agent") ?? ""

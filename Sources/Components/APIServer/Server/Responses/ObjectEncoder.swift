@@ -9,13 +9,13 @@ internal import Wire
 struct ObjectEncoder: Sendable {
     let call: ResourceCall
     var representation: Representation
-    /// Ages in tables are told by it.
+    /// The clock for the ages shown in tables.
     let clock: any WallClock
 
-    /// Stored bytes can go out as they are.
+    /// True if the stored bytes can be sent unchanged.
     var passesThrough: Bool { self.representation.encoding == .protobuf && self.wantsStoredVersion }
 
-    /// The object itself is wanted, in the version that is stored.
+    /// True if the client wants the whole object in the storage version.
     var wantsStoredVersion: Bool {
         self.representation.form == .object && !self.representation.isPodAddress
             && self.call.codec.definition.schema == self.call.definition.schema
@@ -38,7 +38,7 @@ struct ObjectEncoder: Sendable {
         return try self.encode(try self.call.codec.decode(stored, revision: revision))
     }
 
-    /// A stored object's JSON straight from its bytes; nil where another form is wanted, or a decoder has to see it.
+    /// Converts a stored object's bytes directly to JSON; nil if another form is wanted or the object must be decoded.
     func text(of stored: StoredValue, revision: Int64? = nil, withTypeMeta: Bool) -> [UInt8]? {
         guard self.representation.encoding != .protobuf, self.wantsStoredVersion else { return nil }
         let version = revision ?? stored.modRevision
@@ -56,13 +56,13 @@ struct ObjectEncoder: Sendable {
         )
     }
 
-    /// An object in the stored version.
+    /// Encodes an object that is in the storage version.
     func encode(_ object: Message) throws -> [UInt8] {
         let served = VersionConversion.convert(object, to: self.call.definition.schema)
         return self.call.definition.encode(served, self.representation, now: self.clock.now())
     }
 
-    /// Any kind's message.
+    /// Encodes a message of any kind.
     func bytes(_ message: Message) -> [UInt8] {
         MessageBytes.encode(message, self.representation)
     }
@@ -75,15 +75,15 @@ struct ObjectEncoder: Sendable {
 
 extension ResourceDefinition {
     /// The kind's table.
-    /// - Parameter now: what ages are told by.
+    /// - Parameter now: the reference time for ages.
     func table(_ include: Table.Include, now: Instant) -> Table {
         Table(of: self.schema, custom: self.custom, include: include, now: now)
     }
 
-    /// One object as a client asked for it.
+    /// Encodes one object in the representation that the client asked for.
     /// - Parameters:
     ///   - object: in the version to answer in.
-    ///   - now: what ages in tables are told by.
+    ///   - now: the reference time for ages in tables.
     func encode(_ object: Message, _ representation: Representation, now: Instant) -> [UInt8] {
         switch representation.form {
         case .object: return MessageBytes.encode(representation.visiblePart(of: object), representation)

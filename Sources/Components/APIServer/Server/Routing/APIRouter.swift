@@ -1,7 +1,7 @@
 internal import KubernetesAPI
 internal import Transport
 
-/// The way of a request through the server: who is it, is there room for it, may they, and who answers.
+/// Takes a request through the server's stages: authentication, flow control, authorization and the endpoint.
 final class APIRouter: Sendable {
     let gate: StartGate
     let authenticator: Authenticator
@@ -10,7 +10,7 @@ final class APIRouter: Sendable {
     /// Nil when the kinds of flow control are not served.
     let flow: FlowController?
     let counts: ObjectCounts
-    /// Nil when registrations of other servers are not served.
+    /// The proxy to aggregated API servers; nil if APIServices are not served.
     let aggregated: AggregatedEndpoint?
     let customMetrics: CustomMetricsEndpoint
     let resources: ResourceEndpoint
@@ -88,9 +88,9 @@ final class APIRouter: Sendable {
         }
     }
 
-    /// Answers when there is room. A watch has its place until it has begun; what else goes on for long needs none. All
-    /// others keep theirs in the response until it is sent, as Kubernetes' handlers do while they write: so the memory
-    /// of answers that nobody reads is bounded, too.
+    /// Responds once flow control admits the request. A watch holds its seats until it has begun, and other
+    /// long-running requests need none. All others hold theirs until the response is sent, as Kubernetes' handlers do
+    /// while they write. That also bounds the memory of responses that nobody reads.
     private func respondInTurn(_ request: ServerRequest) async throws -> ServerResponse {
         guard let flow = self.flow, !request.info.isLongRunning || request.info.verb == "watch" else {
             return try await self.respond(request)
@@ -146,7 +146,7 @@ final class APIRouter: Sendable {
         return try await self.customMetrics.respond(request) ?? Self.missing(request.info)
     }
 
-    /// Below the paths of Kubernetes' own groups a `Status` says that nothing is there; elsewhere a text does.
+    /// Answers an unknown path with 404: as a `Status` below Kubernetes' built-in groups, and as plain text elsewhere.
     private static func missing(_ info: RequestInfo) throws -> ServerResponse {
         let segments = info.path.split(separator: "/")
         let group = segments.dropFirst().first.map(String.init)
@@ -157,7 +157,7 @@ final class APIRouter: Sendable {
 }
 
 extension ServerResponse {
-    /// Names the flow schema and the priority level that had a say.
+    /// Adds the headers that identify the request's FlowSchema and priority level.
     fileprivate mutating func add(_ ticket: FlowTicket?) {
         guard let ticket else { return }
         self.headers.append("x-kubernetes-pf-flowschema-uid", ticket.schemaUID)

@@ -5,9 +5,9 @@ internal import NIOCore
 internal import Synchronization
 internal import Transport
 
-/// Stands between the transport and the router.
+/// Adapts the HTTP transport to the router.
 struct HTTPAPIHandler: HTTPHandler {
-    /// Characters of an audit id that a client chose.
+    /// The maximum length of an audit ID chosen by a client.
     private static let auditIDMax = 64
     private static let urgentPaths = ["/healthz", "/livez", "/readyz", "/apis/coordination.k8s.io/"]
 
@@ -21,7 +21,7 @@ struct HTTPAPIHandler: HTTPHandler {
 
     func handle(_ request: HTTPServerRequest, _ response: HTTPResponseWriter) async {
         let apiRequest = self.request(request)
-        // The record has the request, which has its notes, which have the record: nothing of it would ever go.
+        // This breaks the reference cycle from the audit record through the request and its notes.
         defer { apiRequest.notes.audit(nil) }
         let began = self.clock.steady()
         let labels = self.metrics.begin(apiRequest)
@@ -56,8 +56,8 @@ struct HTTPAPIHandler: HTTPHandler {
         if let audit { self.router.audit?.complete(audit, sent) }
     }
 
-    /// Health and leases are answered however many lists are being written: who waits for them in vain ends processes
-    /// and takes nodes for dead.
+    /// Gives health checks and leases priority over large lists. If they time out, processes are killed and nodes are
+    /// considered dead.
     func priority(of request: HTTPServerRequest) -> TaskPriority? {
         Self.urgentPaths.contains(where: request.head.path.hasPrefix) ? .high : nil
     }
@@ -102,7 +102,7 @@ struct HTTPAPIHandler: HTTPHandler {
         return answer.carried(for: apiRequest)
     }
 
-    /// The fields of an answer, with those that every answer has.
+    /// Returns a response's headers, including those that every response has.
     private func headers(of answer: ServerResponse) -> HTTPHeaders {
         var headers = answer.headers
         if headers.first("cache-control") == nil { headers.append("cache-control", "no-cache, private") }
@@ -133,7 +133,7 @@ struct HTTPAPIHandler: HTTPHandler {
             do {
                 try await write(HTTPResponseStream(response: response))
             } catch  where response.isExpired {
-                // Its time is over: what was sent is the whole answer.
+                // The stream has timed out, which ends the response normally.
             }
             try await response.finish()
         }
@@ -150,7 +150,7 @@ struct HTTPAPIHandler: HTTPHandler {
         if isCompressed { ContentCoding.tell(&headers) }
         try await response.sendHead(status: answer.status, headers: headers)
         if request.method == "HEAD" {
-            // The head is all.
+            // Only the headers are sent.
         } else if isCompressed {
             try await ContentCoding.compress(pieces, into: response)
         } else {

@@ -10,7 +10,7 @@ enum StatusResponse {
         if error is CancellationError, !["get", "list", "watch"].contains(request.info.verb) {
             failure = .timeout("request did not complete within requested timeout - context deadline exceeded")
         }
-        // Whoever accepts nothing that there is gets JSON for people.
+        // A client that accepts no available media type gets pretty JSON.
         let representation = Negotiation.choose(request, forms: []) ?? Representation(isPretty: true)
         var response = ServerResponse(
             status: failure.code,
@@ -24,7 +24,7 @@ enum StatusResponse {
         return response
     }
 
-    /// There is too much to do. As in Kubernetes it is a text, and no `Status`.
+    /// The 429 response. As in Kubernetes, it is plain text, not a `Status`.
     static var tooManyRequests: ServerResponse {
         var response = ServerResponse.text("Too many requests, please try again later.\n", status: 429)
         response.headers.append("retry-after", "1")
@@ -32,7 +32,7 @@ enum StatusResponse {
         return response
     }
 
-    /// Nothing is served at the path, nor below it. As in Kubernetes it is a text, and no `Status`.
+    /// The 404 response for an unknown path. As in Kubernetes, it is plain text, not a `Status`.
     static var noSuchPath: ServerResponse {
         var response = ServerResponse.text("404 page not found\n", status: 404)
         response.headers.append("x-content-type-options", "nosniff")
@@ -54,7 +54,7 @@ enum StatusResponse {
         switch error.code {
         case .compacted: .expired("The resourceVersion for the provided list is too old.")
         case .futureRevision: .timeout("Too large resource version", retryAfterSeconds: 1)
-        // As Kubernetes passes etcd's word on, without a reason.
+        // Kubernetes also passes on etcd's message, without a reason.
         case .requestTooLarge: StatusError(.unknown, "etcdserver: request is too large")
         case .tooManyRequests: .tooManyRequests("the store has too many pending requests", retryAfterSeconds: 1)
         case .unavailable, .notLeader, .stopped, .connection, .unhealthy: .serviceUnavailable(error.message)

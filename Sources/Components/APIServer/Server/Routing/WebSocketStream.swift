@@ -8,7 +8,7 @@ internal import Transport
 /// message. What the client sends is ignored, but for its close.
 struct WebSocketStream: ResponseStream {
     private static let base64 = "base64.binary.k8s.io"
-    /// The subprotocols of bytes; "" is for clients that offer none.
+    /// The subprotocols for byte streams; "" is for clients that offer none.
     private static let ofBytes = ["", "binary.k8s.io", Self.base64]
 
     private let socket: WebSocketConnection
@@ -43,7 +43,7 @@ struct WebSocketStream: ResponseStream {
         await socket.close()
     }
 
-    /// Events look the same whatever the subprotocol is; bytes need one that is known.
+    /// Chooses the subprotocol. Event streams accept any; byte streams need a known one.
     private static func choose(_ offered: [String], for content: ServerResponse.StreamContent) throws -> String {
         guard content == .bytes, !offered.isEmpty else { return offered.first ?? "" }
         guard let chosen = offered.first(where: Self.ofBytes.contains) else {
@@ -73,7 +73,7 @@ struct WebSocketStream: ResponseStream {
         switch self.content {
         case .textEvents: return WebSocketFrame.encode(.text, bytes)
         case .binaryEvents:
-            // A message has a length of its own.
+            // A WebSocket message carries its own length, so the length prefix is dropped.
             var event = bytes
             event.moveReaderIndex(forwardBy: min(WatchFrames.lengthBytes, event.readableBytes))
             return WebSocketFrame.encode(.binary, event)
@@ -85,7 +85,7 @@ struct WebSocketStream: ResponseStream {
 }
 
 extension ServerResponse {
-    /// The answer as its client wants it carried: a stream goes over WebSocket where that is asked for.
+    /// Returns the response, with a stream sent over WebSocket if the client asks for that.
     func carried(for request: ServerRequest) -> ServerResponse {
         guard case .stream(let content, let write) = self.body, WebSocketUpgrade.isAsked(request.headers) else {
             return self

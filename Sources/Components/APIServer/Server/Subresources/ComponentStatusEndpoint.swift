@@ -5,7 +5,7 @@ internal import Store
 internal import Transport
 internal import Wire
 
-/// Says of the parts of the control plane whether they answer (`componentstatuses`, deprecated). Nothing of it is kept.
+/// Serves the deprecated `componentstatuses`, the health of the control plane's components. Nothing is stored.
 struct ComponentStatusEndpoint: Sendable {
     /// The health check ports of the scheduler and controller manager, with Kubernetes' names and numbers.
     private static let ports = ["controller-manager": 10_257, "scheduler": 10_259]

@@ -42,7 +42,7 @@ enum ConnectionOptions {
         }
     }
 
-    /// Begins with a slash where there is any.
+    /// Returns the path after the subresource, which is empty or begins with a slash.
     private static func path(_ info: RequestInfo) -> String {
         let path = info.remainder.isEmpty ? "" : "/" + info.remainder.joined(separator: "/")
         return info.path.hasSuffix("/") && !path.hasSuffix("/") ? path + "/" : path

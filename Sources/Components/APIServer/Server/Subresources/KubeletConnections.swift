@@ -7,7 +7,7 @@ internal import Wire
 /// Connections to the kubelets of all nodes, kept for the next request.
 final class KubeletConnections: Sendable {
     private static let defaultPort: Int32 = 10_250
-    /// Streams to one kubelet at a time, each a connection.
+    /// The maximum number of concurrent streams to one kubelet, each on its own connection.
     private static let streamsMax = 10_000
     /// The order in which a node's addresses are tried.
     private static let addressTypes = ["InternalIP", "Hostname", "ExternalIP", "InternalDNS", "ExternalDNS"]
@@ -22,7 +22,7 @@ final class KubeletConnections: Sendable {
         var upgrades: Bool
     }
 
-    /// - Parameter tls: how the server shows itself, and by whom kubelets' certificates must be issued.
+    /// - Parameter tls: the server's client certificate, and the CA that must have issued the kubelets' certificates.
     init(tls: TLSClientConfiguration?, logger: Logger) {
         self.tls = tls
         self.logger = logger

@@ -1,8 +1,8 @@
 internal import NIOCore
 internal import Transport
 
-/// Gives the links in a proxied page the proxy's prefix, where they begin at the root of the page's server. Tags are
-/// looked at as they come; all else passes as it is.
+/// Adds the proxy's prefix to the root-relative links in a proxied HTML page. Tags are rewritten as they stream past;
+/// everything else is unchanged.
 struct PageLinks: BodyFilter {
     /// By element, the attributes that hold links.
     private static let attributes: [String: Set<String>] = [
@@ -22,9 +22,9 @@ struct PageLinks: BodyFilter {
     private static let tagBytesMax = 64 * 1024
 
     private let rewrite: (String) -> String
-    /// From the beginning of a tag that has not ended yet.
+    /// The buffered bytes of a tag that has not ended yet.
     private var held: [UInt8] = []
-    /// The element that holds text and has not ended yet.
+    /// The name of the raw text element that is currently open.
     private var text: String?
 
     /// - Parameter rewrite: what becomes of a link.

@@ -4,15 +4,15 @@ internal import Wire
 
 /// Deletes a pod only if its disruption budget allows that.
 struct PodEviction: Sendable {
-    /// Evictions that the controller of budgets has not seen yet.
+    /// The maximum number of evictions that the disruption controller has not processed yet.
     private static let disruptedPodsMax = 2000
     /// Maximum attempts when the pod changes concurrently.
     private static let attemptsMax = 20
 
     let service: ResourceService
 
-    /// Answers with a `Status`. One that says of two budgets that they do not go together is no refusal of the
-    /// request, as in Kubernetes, whose clients read the status.
+    /// Evicts a pod and returns a `Status`. As in Kubernetes, a pod with two disruption budgets yields a failure
+    /// `Status` rather than a thrown error, because clients read that status.
     func evict(_ asked: PolicyV1.Eviction, _ call: ResourceCall) async throws -> MetaV1.Status {
         let isDryRun = WriteQuery.isDryRun(
             (asked.deleteOptions?.dryRun ?? []) + call.query.dryRun
@@ -37,7 +37,7 @@ struct PodEviction: Sendable {
         let isBoundByClient = request.preconditionResourceVersion != nil
         var attempts = 0
         while Self.servesNobody(pod) {
-            // One that waits now may serve in a moment, and then it counts.
+            // A pending pod may be serving in a moment, and then it counts against its budget.
             if pod.status.phase == "Pending", !isBoundByClient {
                 request.preconditionResourceVersion = pod.metadata.resourceVersion
             }
@@ -58,7 +58,7 @@ struct PodEviction: Sendable {
             try await self.take(pod, from: budget, isDryRun: request.isDryRun)
             return try await self.delete(podCall, request)
         }
-        // Only as long as it is not ready: as it was when that was seen.
+        // The pod may be deleted only in the version that was seen to be not ready.
         if !isBoundByClient { request.preconditionResourceVersion = pod.metadata.resourceVersion }
         do {
             return try await self.delete(podCall, request)
@@ -72,12 +72,12 @@ struct PodEviction: Sendable {
         return CoreV1.Pod(underlying: object)
     }
 
-    /// A pod that is over, not yet running or already going takes nothing away from its service.
+    /// True if the pod has ended, is pending or is being deleted, so that evicting it disrupts nothing.
     private static func servesNobody(_ pod: CoreV1.Pod) -> Bool {
         ["Succeeded", "Failed", "Pending"].contains(pod.status.phase) || pod.metadata.deletionTimestamp != nil
     }
 
-    /// Deletes the pod, whose status says first why it ends.
+    /// Records the reason for the eviction in the pod's status, and then deletes the pod.
     private func delete(_ call: ResourceCall, _ request: DeletionRequest) async throws -> MetaV1.Status {
         var request = request
         if !request.isDryRun {

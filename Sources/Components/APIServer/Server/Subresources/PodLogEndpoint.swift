@@ -43,7 +43,7 @@ struct PodLogEndpoint: Sendable {
         )
     }
 
-    /// Refuses amounts that make no sense.
+    /// Validates the log options in the query.
     private static func check(_ query: QueryParameters, _ name: String) throws {
         func number(_ name: String) throws -> Int64? {
             guard let text = query[name] else { return nil }

@@ -3,7 +3,7 @@ internal import KubernetesAPI
 internal import Transport
 internal import Wire
 
-/// Exec, attach and port-forward: looks at what is asked and passes the connection to the kubelet, byte by byte.
+/// Serves exec, attach and port-forward: checks the request, and relays the connection to the kubelet byte by byte.
 struct PodStreamEndpoint: Sendable {
     /// Strips credentials and impersonation headers, which are for this server alone.
     static func removeCredentials(from headers: inout HTTPHeaders) {

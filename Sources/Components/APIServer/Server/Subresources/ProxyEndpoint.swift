@@ -5,7 +5,7 @@ internal import Transport
 
 /// Passes requests on to pods, to the endpoints of services, and to nodes.
 struct ProxyEndpoint: Sendable {
-    /// Not all of them are verbs that there are names for.
+    /// The HTTP methods that are proxied. Not all of them map to an API verb.
     private static let methods: Set<String> = ["GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS"]
 
     let stored: StoredObjects
@@ -18,7 +18,7 @@ struct ProxyEndpoint: Sendable {
         /// An address that was checked, never a name.
         var endpoint: HTTPEndpoint
         var isSecure: Bool
-        /// The name in the certificate of the kubelet itself, which knows this server; nil for anybody else.
+        /// The name in the kubelet's certificate if the target is a kubelet, which knows this server; otherwise nil.
         var kubeletName: String?
     }
 
@@ -126,12 +126,12 @@ struct ProxyEndpoint: Sendable {
                 prepare: { headers in
                     PodStreamEndpoint.removeCredentials(from: &headers)
                     headers.set("x-forwarded-uri", path.whole)
-                    // Links are found in plain text only.
+                    // Links can be rewritten only in uncompressed responses.
                     let isPage = headers.all("accept").contains { $0.contains("text/html") }
                     if isPage { headers.remove("accept-encoding") }
                 },
                 edit: { head in
-                    // Whom this server answers is not for others to decide.
+                    // A proxied server must not set this server's CORS policy.
                     head.headers.removeAll { $0.hasPrefix("access-control-allow-") }
                     guard let target = head.headers.first("location") else { return }
                     head.headers.set("location", path.rewritten(target, hosts: hosts))
@@ -151,7 +151,7 @@ struct ProxyEndpoint: Sendable {
         }
     }
 
-    /// A client for one exchange. As in Kubernetes, whoever answers on a pod's or service's `https` is not verified.
+    /// Returns a client for one exchange. As in Kubernetes, the certificates of pods and Services are not verified.
     private func client(_ location: Location) throws -> HTTPClient {
         var options = HTTPClientOptions()
         options.version = .http1
@@ -197,8 +197,8 @@ enum ProxyableAddress {
         return address.description
     }
 
-    /// The address that a host's name stands for at this moment; all that it stands for must be allowed. To connect to
-    /// the address, and not to the name once more, is what makes the check hold: the next lookup may answer otherwise.
+    /// Resolves a host name to an address; all of its addresses must be allowed. The caller must connect to that
+    /// address rather than to the name, because the next lookup may give another answer.
     static func resolve(_ host: String, lookups: NameLookups = .shared) async throws -> String {
         if IPAddress(host) != nil { return try Self.check(host) }
         let addresses = try await (try? lookups.addresses(of: host))?.map(Self.check) ?? []

@@ -1,10 +1,10 @@
 /// The path of a proxied request, as it was sent: the part that names the object, and the rest that is passed on.
 struct ProxyPath: Hashable, Sendable {
-    /// Up to and with `proxy`.
+    /// The path up to and including `proxy`.
     let prefix: String
-    /// Begins with a slash; with the query.
+    /// The rest of the path, which begins with a slash and includes the query.
     let rest: String
-    /// Nothing follows `proxy`, not even a slash.
+    /// True if nothing follows `proxy`, not even a slash.
     let isBare: Bool
 
     init(_ target: String) {
@@ -25,11 +25,11 @@ struct ProxyPath: Hashable, Sendable {
     /// The whole path as it was sent, without the query.
     var whole: String { self.isBare ? self.prefix : self.prefix + self.rest.prefix { $0 != "?" } }
 
-    /// A link of the proxied server, as the client reaches it: paths, and URLs of that very server.
-    /// - Parameter hosts: what the server is called by who links to it.
+    /// Rewrites a link of the proxied server to go through the proxy: absolute paths, and URLs of that same server.
+    /// - Parameter hosts: the host names by which links may refer to the server.
     func rewritten(_ link: String, hosts: [String]) -> String {
         if link.hasPrefix("/"), !link.hasPrefix("//") {
-            // Who knows of the proxy says it all.
+            // A page that knows of the proxy already includes the prefix.
             return link.hasPrefix(self.prefix) ? link : self.prefix + link
         }
         for start in hosts.flatMap({ ["http://" + $0, "https://" + $0] }) where link.hasPrefix(start) {

@@ -1,7 +1,7 @@
 internal import KubernetesAPI
 internal import Wire
 
-/// Answers questions about users and what they may do.
+/// Serves the review resources, which ask who a user is and what it may do.
 struct ReviewEndpoint: Sendable {
     let authorizer: any Authorizer
     let tokens: TokenVerifiers

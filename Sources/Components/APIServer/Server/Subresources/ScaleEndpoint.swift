@@ -64,7 +64,7 @@ struct ScaleEndpoint: Sendable {
         try await self.service.admitted(scale, from: old, call, isDryRun: call.isDryRun())
     }
 
-    /// Server-side apply, which sees of the workload's managed fields those of the number of replicas.
+    /// Performs server-side apply on the Scale, which shares the workload's managed fields for the replica count.
     private func apply(_ patch: ApplyPatch, _ call: ResourceCall) async throws -> AutoscalingV1.Scale {
         let main = call.withoutSubresource
         let tracking = FieldTracking(call, now: self.service.clock.now())

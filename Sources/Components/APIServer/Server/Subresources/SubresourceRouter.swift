@@ -2,7 +2,7 @@ internal import APIRules
 internal import KubernetesAPI
 internal import Wire
 
-/// Finds who serves a subresource, or a resource that is asked and not stored.
+/// Routes requests for subresources and for resources that are not stored.
 final class SubresourceRouter: Sendable {
     let service: ResourceService
     let tokens: TokenEndpoint
@@ -123,7 +123,7 @@ final class SubresourceRouter: Sendable {
         return representation
     }
 
-    /// A part of the object that is read and written like the object itself, by rules of its own.
+    /// Serves a subresource that is read and written like the object itself, but by its own rules.
     private func part(
         _ call: ResourceCall,
         verb: Verb,

@@ -10,7 +10,7 @@ struct TokenEndpoint: Sendable {
     private static let secondsMax: Int64 = 1 << 32
 
     let service: ResourceService
-    /// Nil: this server issues none.
+    /// The signing key; nil if this server issues no tokens.
     let key: ServiceAccountKey?
     let issuer: String
     /// The default audiences, for a TokenRequest that names none.

@@ -4,7 +4,7 @@ internal import Wire
 
 /// The frames of a watch stream: one JSON object a line, or protobuf messages with their length before them.
 enum WatchFrames {
-    /// Of the length that stands before a protobuf message.
+    /// The size in bytes of the length prefix of a protobuf message.
     static let lengthBytes = 4
 
     /// - Parameter object: as it stands in the stream: JSON text, or an enveloped message.

@@ -1,9 +1,9 @@
 /// The options of a watch, from its query.
 struct WatchQuery: Sendable {
-    /// Nil or "0": from the present state; else only what comes after it.
+    /// The version after which changes are sent; nil or "0" starts from the current state.
     var resourceVersion: String?
     var allowsBookmarks: Bool
-    /// The present state first, then a bookmark that tells its end.
+    /// The `sendInitialEvents` option: the current state is sent first, followed by a bookmark that marks its end.
     var sendsInitialEvents: Bool?
     var timeout: Duration
 }

@@ -5,17 +5,18 @@ internal import NIOCore
 internal import Store
 internal import Wire
 
-/// One client's watch: the present state, if it is asked for, then every change, until the client or its time is gone.
+/// One client's watch: sends the current state if requested, then every change, until the client leaves or it times
+/// out.
 struct WatchSession: Sendable {
     /// The initial state of a watch session once the request is accepted.
     struct Start: Sendable {
-        /// Reads the objects that are told as added before anything else.
+        /// The reader of the objects that are first sent as `ADDED` events.
         var initial: ObjectReader?
-        /// Those of them that are read already.
+        /// The initial objects that have already been read.
         var values: [StoredValue] = []
         /// Changes after this revision follow.
         var cursor: Int64
-        /// The end of the initial objects is marked.
+        /// True if a bookmark marks the end of the initial objects.
         var marksInitialEnd: Bool
     }
 
@@ -33,7 +34,7 @@ struct WatchSession: Sendable {
     private var call: ResourceCall { self.encoder.call }
     private var encoding: Representation.Encoding { self.encoder.representation.encoding }
 
-    /// Reads what the session starts from; throws what is then answered instead of a stream.
+    /// Reads the session's starting state. A thrown error becomes the response instead of a stream.
     func begin() async throws -> Start {
         // The cache must follow the store before the state is read, or changes could fall between the two.
         let known = try await self.watchCache.currentRevision()
@@ -59,7 +60,7 @@ struct WatchSession: Sendable {
             if start.marksInitialEnd { try await self.bookmark(start.cursor, stream, endsInitial: true) }
             try await self.follow(from: start.cursor, stream)
         } catch is WatchCache.Ended {
-            // What was told until now is the whole answer.
+            // The events sent so far are the complete response.
         } catch is WatchCache.Expired {
             try await self.expire(start.cursor, stream)
         } catch let error as StoreError where error.code == .compacted {
@@ -69,7 +70,7 @@ struct WatchSession: Sendable {
         }
     }
 
-    /// Tells what there is already.
+    /// Sends the initial objects as `ADDED` events.
     private mutating func tell(_ start: Start, _ stream: any ResponseStream) async throws {
         var (reader, values, slice) = (start.initial, start.values, TimeSlice())
         while !values.isEmpty {
@@ -117,7 +118,7 @@ struct WatchSession: Sendable {
         }
     }
 
-    /// Tells an event as this watcher sees it: an object that begins to be selected is added, one that ends is deleted.
+    /// Sends an event as this watcher sees it: an object that starts to match is added, and one that stops is deleted.
     private mutating func tell(_ event: WatchCacheEvent, _ stream: any ResponseStream) async throws {
         guard let (type, isPrevious) = try self.transition(event) else { return }
         let key = WatchCacheEvent.EncodingKey(
@@ -175,7 +176,7 @@ struct WatchSession: Sendable {
         let list = isPartial ? partial : definition.emptyList ?? partial
         let bytes = MessageBytes.encode(list, Representation(encoding: self.encoding))
         guard self.encoding == .json, definition.custom == nil || isPartial else { return bytes }
-        // A list that was never filled is none in Go.
+        // Go encodes a list that was never filled as null.
         return Array(String(decoding: bytes, as: UTF8.self).replacing(#""items":[]"#, with: #""items":null"#).utf8)
     }
 
@@ -193,11 +194,11 @@ struct WatchSession: Sendable {
 
     private mutating func write(_ frame: ByteBuffer, _ stream: any ResponseStream) async throws {
         try await stream.write(frame)
-        // Of the tables in a watch only the first says what its columns are.
+        // In a watch, only the first Table carries the column definitions.
         if case .table = self.encoder.representation.form { self.encoder.representation.hasColumns = false }
     }
 
-    /// The line end of a JSON object does not belong inside of a frame.
+    /// Removes the trailing newline of a JSON object, which does not belong inside a frame.
     private func trimmed(_ bytes: [UInt8]) -> [UInt8] {
         bytes.last == UInt8(ascii: "\n") && self.encoding != .protobuf ? Array(bytes.dropLast()) : bytes
     }

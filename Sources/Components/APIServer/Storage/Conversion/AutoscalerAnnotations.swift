@@ -39,7 +39,7 @@ enum AutoscalerAnnotations {
         return annotations
     }
 
-    /// Puts into its fields what the annotations say; what of them can not be read is left out.
+    /// Moves the values of the annotations into the `v2` fields, skipping those that cannot be parsed.
     static func restore(
         _ object: AutoscalingV2.HorizontalPodAutoscaler
     ) -> AutoscalingV2.HorizontalPodAutoscaler {
@@ -75,7 +75,7 @@ enum AutoscalerAnnotations {
         return try? items.map { try T(json: $0.encoded) }
     }
 
-    /// Kubernetes writes the behavior by the names of its own fields, and all of them.
+    /// Encodes scaling rules as Kubernetes does: with the Go field names, and with unset fields as null.
     private static func value(_ rules: AutoscalingV2.HPAScalingRules?) -> JSONValue {
         guard let rules else { return .null }
         let policies = rules.policies.map { policy -> JSONValue in

@@ -1,8 +1,8 @@
 internal import KubernetesAPI
 internal import Wire
 
-/// Turns autoscalers between `autoscaling/v1`, which knows a target for CPU only, and `v2`, which is stored. What `v1`
-/// has no field for, its objects have in annotations, so that who reads and writes by `v1` loses nothing.
+/// Converts HorizontalPodAutoscalers between `autoscaling/v1`, which has only a CPU target, and the stored `v2`. Fields
+/// that `v1` lacks are kept in annotations, so that a client that reads and writes `v1` loses nothing.
 enum AutoscalerConversion {
     static func toV2(_ object: AutoscalingV1.HorizontalPodAutoscaler) -> AutoscalingV2.HorizontalPodAutoscaler {
         let (spec, status) = (object.spec, object.status)

@@ -2,8 +2,8 @@ internal import Documents
 internal import KubernetesAPI
 internal import Wire
 
-/// Turns the metrics of autoscalers, and what is measured of them, between the flat form of `autoscaling/v1` and the
-/// nested one of `v2`.
+/// Converts the metric specs and statuses of autoscalers between the flat form of `autoscaling/v1` and the nested form
+/// of `v2`.
 enum AutoscalerMetrics {
     private static let sources = ["object", "pods", "resource", "containerResource", "external"]
 
@@ -23,7 +23,7 @@ enum AutoscalerMetrics {
         Self.nested(metric, measure: "current").flatMap { try? AutoscalingV2.MetricStatus(json: $0.encoded) }
     }
 
-    /// The fields of a source in `v1`, with the object and the member that they are in `v2`.
+    /// Maps each field of a `v1` metric source to its enclosing object and member in `v2`.
     private static func fields(
         _ source: String,
         _ measure: String
@@ -83,7 +83,7 @@ enum AutoscalerMetrics {
         }
     }
 
-    /// `v1` tells the type of a target only by the fields that it has.
+    /// Adds the `type` to a target, which `v1` expresses only by the fields that are set.
     private static func typed(_ target: JSONObject, _ source: String) -> JSONValue {
         var target = target
         let isValue =
@@ -92,7 +92,7 @@ enum AutoscalerMetrics {
             case "external": target["value"] != nil
             default: false
             }
-        // A field that `v1` can not leave out says nothing beside an average.
+        // `v1` requires the value, so a zero beside an average means that it is not set.
         if source == "object", !isValue, target["value"] == "0" { target["value"] = nil }
         target["type"] = target["averageUtilization"] != nil ? "Utilization" : isValue ? "Value" : "AverageValue"
         return .object(target)

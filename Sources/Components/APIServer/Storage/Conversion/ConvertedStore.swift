@@ -1,8 +1,8 @@
 internal import KubernetesAPI
 internal import Store
 
-/// A store of one custom resource as one of its versions sees it: a webhook turns what lies in the store below into
-/// that version when it is read, and into the version that is stored when it is written.
+/// A view of a custom resource's store in one API version. The conversion webhook converts objects to that version when
+/// they are read, and to the storage version when they are written.
 struct ConvertedStore: StoreLayer {
     let base: any KeyValueStore
     let converter: CustomConverter
@@ -34,7 +34,7 @@ struct ConvertedStore: StoreLayer {
     func delete(_ key: [UInt8], expectedModRevision: Int64?) async throws -> DeleteOutcome {
         switch try await self.base.delete(key, expectedModRevision: expectedModRevision) {
         case .deleted(let previous, let revision):
-            // What is gone was seen before; nobody waits for the webhook to see it again.
+            // The deleted object was read before, so it is not worth another call to the webhook.
             return .deleted(previous: previous, revision: revision)
         case .conflict(let current, let revision):
             return .conflict(current: try await self.converter.read(current), revision: revision)

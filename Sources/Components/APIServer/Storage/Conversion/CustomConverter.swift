@@ -8,7 +8,7 @@ internal import Wire
 struct CustomConverter: Sendable {
     private static let timeoutSeconds = 30
     private static let group = "apiextensions.k8s.io"
-    /// The versions of reviews that are known here.
+    /// The supported ConversionReview versions.
     private static let reviewVersions = ["v1", "v1beta1"]
 
     let definition: ResourceDefinition
@@ -17,7 +17,7 @@ struct CustomConverter: Sendable {
     let servers: RemoteServers
     let services: WebhookServices
 
-    /// A stored object in the version of the resource.
+    /// Converts a stored object to the resource's version.
     func read(_ value: StoredValue) async throws -> StoredValue {
         try await self.read([value])[0]
     }
@@ -42,12 +42,12 @@ struct CustomConverter: Sendable {
         }
     }
 
-    /// An object in the version that is stored.
+    /// Converts an object to the storage version.
     func write(_ bytes: [UInt8]) async throws -> [UInt8] {
         try await self.convert([try JSONParser.parse(bytes)], to: self.definition.storageVersion)[0] ?? bytes
     }
 
-    /// The objects in a version; nil for each that is in it already.
+    /// Converts objects to `apiVersion`. The result is nil for each object that is already in that version.
     private func convert(_ parsed: [JSONValue], to apiVersion: String) async throws -> [[UInt8]?] {
         var result = [[UInt8]?](repeating: nil, count: parsed.count)
         let places = parsed.indices.filter { parsed[$0]["apiVersion"]?.string != apiVersion }
@@ -70,7 +70,7 @@ struct CustomConverter: Sendable {
     }
 
     private func ask(_ objects: [JSONValue], to apiVersion: String) async throws -> [JSONValue] {
-        // The first that the hook names, as far as it is known here.
+        // This is the first of the webhook's versions that this server supports.
         let version = self.webhook.conversionReviewVersions.first { Self.reviewVersions.contains($0) }
         guard let version, let client = self.webhook.clientConfig else {
             throw StatusError.internalError("no supported conversion review versions")
@@ -90,7 +90,7 @@ struct CustomConverter: Sendable {
             throw StatusError.internalError("the server answered with status \(answer.status)")
         }
         let answered = try JSONParser.parse(answer.bytes)
-        // Hooks of the older version were never held to say whom they answer.
+        // v1beta1 webhooks were never required to identify the request that they answer.
         if version == "v1" { try Self.check(answered, answers: kind, uid) }
         guard let response = answered["response"] else { throw StatusError.internalError("no response provided") }
         let status = response["result"]?["status"]?.string ?? ""
@@ -121,7 +121,8 @@ struct CustomConverter: Sendable {
         throw StatusError.internalError("expected response.uid=\"\(uid)\", got \"\(answered)\"")
     }
 
-    /// The converted object as it would be stored. Its metadata may differ in labels and annotations only.
+    /// Validates a converted object and returns its bytes. The webhook may change only labels and annotations of the
+    /// metadata.
     private static func checked(
         _ object: JSONValue,
         original: JSONValue,

@@ -27,7 +27,7 @@ enum VersionConversion {
         }
     }
 
-    /// Autoscalers of `v2` have no part in the annotations of `v1`.
+    /// Removes the `v1` conversion annotations from a `v2` autoscaler.
     private static func withoutForeignParts(_ object: Message) -> Message {
         guard object.schema == AutoscalingV2.HorizontalPodAutoscaler.schema else { return object }
         let metadata = AutoscalerAnnotations.drop(from: object.objectMeta)
@@ -47,7 +47,7 @@ enum VersionConversion {
         return result
     }
 
-    /// The series of the two event versions are messages of their own with equal fields.
+    /// Converts an event's `series`, which is a distinct message with equal fields in each of the two versions.
     private static func adopt(_ value: Value, as schema: MessageSchema, name: String) -> Value {
         guard case .message(let inner) = value, let target = schema.field(json: name)?.message,
             target != inner.schema

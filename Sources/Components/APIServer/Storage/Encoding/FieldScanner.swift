@@ -1,7 +1,7 @@
-/// Walks over the fields of a protobuf message without decoding them. It keeps places only: each step is shown the
+/// Walks over the fields of a protobuf message without decoding them. It keeps only offsets, so each step is passed the
 /// bytes.
 struct FieldScanner {
-    /// One field: its number, and where its content lies. Of varints and fixed-width numbers: where the number lies.
+    /// A field's number and the byte range of its content, or of its value for varints and fixed-width numbers.
     struct Field: Hashable {
         var number: Int
         var content: Range<Int>
@@ -11,13 +11,13 @@ struct FieldScanner {
     private let end: Int
     private var isBroken = false
 
-    /// - Parameter range: where the message lies.
+    /// - Parameter range: the byte range of the message.
     init(_ range: Range<Int>) {
         self.position = range.lowerBound
         self.end = range.upperBound
     }
 
-    /// All fields were read; false after `next()` returned nil tells that the bytes are broken.
+    /// True if all fields were read. If it is false after `next()` returned nil, the bytes are malformed.
     var isAtEnd: Bool { !self.isBroken && self.position == self.end }
 
     /// The next field; nil at the end, and where the bytes are no field.

@@ -13,17 +13,17 @@ struct Representation: Hashable, Sendable {
     enum Form: Hashable, Sendable {
         /// The object itself.
         case object
-        /// Rows of printed cells, which carry so much of their objects.
+        /// A Table of printed cells; the value says how much of its object each row includes.
         case table(Table.Include)
-        /// Its metadata alone.
+        /// Only the object's metadata.
         case partialMetadata
-        /// A list's metadata alone.
+        /// A list with only the metadata of each item.
         case partialMetadataList
     }
 
     var encoding = Encoding.json
     var form = Form.object
-    /// Indented, for people.
+    /// True if the output is indented.
     var isPretty = false
     /// True if a Table includes its `columnDefinitions`.
     var hasColumns = true

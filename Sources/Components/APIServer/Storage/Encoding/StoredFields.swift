@@ -1,8 +1,8 @@
 internal import KubernetesAPI
 internal import Wire
 
-/// Reads what selectors go by in a stored object without decoding the rest of it, so that a list costs little for what
-/// its selector leaves out.
+/// Reads the fields that selectors test from a stored object without decoding the rest, so that the objects that a list
+/// filters out cost little.
 enum StoredFields {
     private static let labels = MetaV1.ObjectMeta.schema.field(json: "labels")?.number
 

@@ -1,7 +1,7 @@
 internal import Store
 
-/// A store whose values lie encrypted in the one below, by the rules of a configuration: whoever reads through it sees
-/// plain values, and what the one below keeps, logs and replicates is sealed.
+/// A store layer that encrypts values according to the encryption rules. Its users see plaintext, while the underlying
+/// store keeps, logs and replicates only ciphertext.
 struct EncryptedStore: StoreLayer {
     let base: any KeyValueStore
     let encryption: EncryptionAtRest
@@ -48,7 +48,7 @@ struct EncryptedStore: StoreLayer {
     func delete(_ key: [UInt8], expectedModRevision: Int64?) async throws -> DeleteOutcome {
         switch try await self.base.delete(key, expectedModRevision: expectedModRevision) {
         case .deleted(let previous, let revision):
-            // What cannot be opened can still be deleted.
+            // A value that cannot be decrypted can still be deleted.
             .deleted(previous: (try? await self.rules.open(previous)) ?? previous, revision: revision)
         case .conflict(let current, let revision):
             .conflict(current: try await self.rules.open(current), revision: revision)
@@ -65,7 +65,7 @@ struct EncryptedStore: StoreLayer {
 }
 
 extension EncryptedStore {
-    /// A watch of an `EncryptedStore`: the events of the one below, opened by the rules of the moment.
+    /// A watch of an `EncryptedStore`: the underlying store's events, decrypted with the current rules.
     private final class EncryptedWatch: StoreWatchSource {
         private let watch: StoreWatch
         private let encryption: EncryptionAtRest
@@ -87,7 +87,7 @@ extension EncryptedStore {
                 do {
                     batch.events[index].previous = try await rules.open(previous)
                 } catch let error as StoreError where error.isOfLostKey {
-                    // Nobody could see it before, so nobody is told that it goes.
+                    // The previous value could not be read, so watchers are not given it.
                     batch.events[index].previous = nil
                 }
             }

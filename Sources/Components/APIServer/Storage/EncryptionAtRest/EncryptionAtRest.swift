@@ -3,15 +3,15 @@ internal import KubernetesAPI
 internal import Logging
 internal import Store
 
-/// The encryption of a server: the rules of its configuration file, read anew as the file changes.
+/// The server's encryption at rest: the rules of its configuration file, which is reloaded when it changes.
 ///
-/// After each change, at the start, and when a plugin has another key, whatever the store holds in another form than
-/// the rules would write today is written anew, so that a rotated key is soon used by all values.
+/// At startup, after each change, and when a KMS plugin's key changes, all values that the current rules would store
+/// differently are rewritten, so that all values soon use a rotated key.
 final class EncryptionAtRest: Sendable {
     private struct Current: Sendable {
         var rules: EncryptionRules
         var plugins: [KMSProvider]
-        /// Those of a configuration before, until what began under it has ended.
+        /// The plugins of an earlier configuration, kept until the calls that began under it have ended.
         var retired: [KMSProvider] = []
     }
 
@@ -25,7 +25,7 @@ final class EncryptionAtRest: Sendable {
     private let logger: Logger
     private let makeUID: @Sendable () -> String
     private let current: Replaceable<Current>
-    /// Says each time that values may have to be written anew.
+    /// Signals that values may have to be rewritten.
     private let changes: AsyncStream<Void>
     private let changed: AsyncStream<Void>.Continuation
 
@@ -68,13 +68,13 @@ final class EncryptionAtRest: Sendable {
     var rules: EncryptionRules { self.current.value.rules }
     var plugins: [KMSProvider] { self.current.value.plugins }
 
-    /// Asks the plugins for what values are sealed under, before anything is read or written. One that is not there
-    /// is asked again later.
+    /// Probes the KMS plugins to get their data keys, before anything is read or written. An unreachable plugin is
+    /// tried again later.
     func prepare() async {
         for plugin in self.plugins { await plugin.probe() }
     }
 
-    /// Keeps the store as the file says, until the task is cancelled.
+    /// Reloads the file and rewrites stale values until the task is cancelled.
     func run(_ store: any KeyValueStore) async {
         await withDiscardingTaskGroup { group in
             group.addTask { await self.file.watch(logger: self.logger) { try await self.use($0) } }
@@ -85,7 +85,7 @@ final class EncryptionAtRest: Sendable {
         for plugin in last.plugins + last.retired { await plugin.shutdown() }
     }
 
-    /// Goes by another configuration from now on. Plugins that are new in it must be there.
+    /// Switches to another configuration. Its new KMS plugins must be healthy.
     private func use(_ text: String) async throws {
         let configuration = try ConfigurationError.wrapping { try EncryptionConfiguration(yaml: text) }
         let old = self.current.value
@@ -138,7 +138,7 @@ final class EncryptionAtRest: Sendable {
                 if count > 0 { self.logger.info("re-encrypted stored values", metadata: ["count": "\(count)"]) }
                 failure = nil
             } catch {
-                // The same failure is told once, not every few seconds.
+                // A repeated failure is logged once, not every few seconds.
                 let text = "\(error)"
                 if text != failure, !Task.isCancelled {
                     self.logger.error("failed to re-encrypt stored values", metadata: [LogKey.error: "\(text)"])
@@ -150,7 +150,7 @@ final class EncryptionAtRest: Sendable {
         }
     }
 
-    /// Writes every value anew that is not in the form of today; returns how many. What no key opens stays as it is.
+    /// Rewrites every stale value, and returns their number. Values that no key decrypts are left unchanged.
     func rewriteStale(_ store: any KeyValueStore) async throws -> Int {
         var count = 0
         var closed: [String] = []
@@ -195,7 +195,7 @@ final class EncryptionAtRest: Sendable {
             expectedModRevision: stored.modRevision,
             lease: stored.lease
         )
-        // Another write that came between has used today's form.
+        // A concurrent write has already used the current rules.
         guard case .stored = outcome else { return false }
         return true
     }

@@ -3,9 +3,9 @@ internal import FoundationEssentials
 internal import Identity
 package import Store
 
-/// Makes the configuration that a new cluster gets, and new keys in one that exists.
+/// Generates the EncryptionConfiguration of a new cluster, and rotates the keys of an existing one.
 package enum EncryptionFile {
-    /// Secrets under AES-GCM with one key; what was stored plain before remains readable.
+    /// Returns a configuration that encrypts Secrets with one AES-GCM key; existing plaintext remains readable.
     /// - Parameter secret: 32 random bytes.
     package static func initial(secret: [UInt8]) -> String {
         let key = Self.key(secret)
@@ -19,7 +19,7 @@ package enum EncryptionFile {
         return YAMLWriter.text(configuration)
     }
 
-    /// The configuration with a new first key in each first provider that has keys; the older keys still read.
+    /// Adds a new first key to each rule's first provider, if that has keys. The older keys still decrypt.
     /// - Parameters:
     ///   - isPrimary: false puts the key last, where it only decrypts.
     ///   - makeSecret: 32 random bytes at each call.
@@ -47,14 +47,14 @@ package enum EncryptionFile {
         return (YAMLWriter.text(file), names)
     }
 
-    /// A key whose name tells it from every other, in whatever file: values lie in the store with it.
+    /// Returns a key entry whose name is unique across all files, because stored values carry that name.
     private static func key(_ secret: [UInt8]) -> JSONValue {
         let text = Data(secret).base64EncodedString()
         return ["name": .string("key-" + HashName.sha256(text).prefix(8)), "secret": .string(text)]
     }
 
-    /// The first value that lies sealed in a store: its key there, and what it is sealed with, as in
-    /// `aesgcm:v1:key-1f2e3d4c`. Nil where all is plain.
+    /// Returns the first encrypted value in a store: its storage key, and its provider and key name, as in
+    /// `aesgcm:v1:key-1f2e3d4c`. Returns nil if nothing is encrypted.
     package static func firstSealed(in store: any KeyValueStore) async throws -> (key: String, by: String)? {
         let mark = Array(ValueCipher.mark.utf8)
         var start = ResourceKeys.all.start

@@ -1,12 +1,12 @@
 internal import Store
 
 extension EncryptionRules {
-    /// So many keys that could not be read are named in one error.
+    /// The maximum number of unreadable keys named in one error.
     private static let namedMax = 20
 
-    /// A value as it is to be read; one that no rule covers is left alone.
+    /// Decrypts a stored value; one that no rule covers is returned unchanged.
     ///
-    /// Throws a `StoreError` that names the key, when no provider of the configuration opens it.
+    /// Throws a `StoreError` that names the key if no configured provider can decrypt it.
     func open(_ stored: StoredValue) async throws -> StoredValue {
         guard let transformer = self.transformer(for: stored.key) else { return stored }
         var opened = stored
@@ -19,8 +19,8 @@ extension EncryptionRules {
         return opened
     }
 
-    /// Values as they are to be read, in their order. The error names all that stay closed, so that whoever gives them
-    /// up knows what to delete.
+    /// Decrypts values, keeping their order. The error names those whose encryption key is lost, so that an
+    /// administrator knows what to delete.
     func open(_ stored: [StoredValue]) async throws -> [StoredValue] {
         var opened: [StoredValue] = []
         var failure: StoreError?

@@ -1,6 +1,6 @@
 internal import KubernetesAPI
 
-/// A configuration resolved to places in the store: which range of keys is kept how.
+/// An EncryptionConfiguration resolved to storage key prefixes, each with the providers that encrypt it.
 struct EncryptionRules: Sendable {
     struct Entry: Sendable {
         /// The storage key prefix.
@@ -8,7 +8,7 @@ struct EncryptionRules: Sendable {
         var transformer: ValueTransformer
     }
 
-    /// The first whose prefix fits applies.
+    /// The entries in order; the first whose prefix matches applies.
     let entries: [Entry]
 
     /// - Parameter plugins: those that the configuration names.
@@ -50,7 +50,7 @@ struct EncryptionRules: Sendable {
             $0.group == group && (resource == "*" || $0.plural == resource)
         }
         var prefixes = Set(known.compactMap(\.storagePrefix).map { "\($0)/" })
-        // Custom resources lie under their group.
+        // Custom resources are stored under their group.
         if !group.isEmpty, known.isEmpty || resource == "*" {
             prefixes.insert(resource == "*" ? "/registry/\(group)/" : "/registry/\(group)/\(resource)/")
         }
@@ -58,11 +58,11 @@ struct EncryptionRules: Sendable {
     }
 }
 
-/// Keeps the values of a resource in the first of its ways, and reads those of all.
+/// Encrypts a resource's values with its first provider, and decrypts those of any of its providers.
 struct ValueTransformer: Sendable {
     let sealers: [any ValueSealer]
 
-    /// - Precondition: there is a way.
+    /// - Precondition: there is at least one provider.
     init(_ sealers: [any ValueSealer]) {
         precondition(!sealers.isEmpty, "a resource has at least one provider")
         self.sealers = sealers

@@ -2,9 +2,9 @@ internal import Crypto
 internal import CryptoExtras
 internal import FoundationEssentials
 
-/// One way to keep a value in the store, in the formats of kube-apiserver, so that either can read the other's.
+/// An encryption provider with a local key. It uses kube-apiserver's formats, so that each can read the other's values.
 ///
-/// A sealed value begins with `k8s:enc:<provider>:v1:<key name>:`.
+/// An encrypted value begins with `k8s:enc:<provider>:v1:<key name>:`.
 ///
 ///     aesgcm   prefix | nonce (12) | ciphertext | tag (16)     the store's key is authenticated with it
 ///     aescbc   prefix | IV (16) | ciphertext, padded as in PKCS #7

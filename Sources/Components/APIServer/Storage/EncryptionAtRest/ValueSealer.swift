@@ -1,4 +1,4 @@
-/// One way to keep values in the store.
+/// An encryption provider: one way to encrypt and decrypt stored values.
 protocol ValueSealer: Sendable {
     /// True if the value was encrypted by this provider.
     func matches(_ value: [UInt8]) -> Bool
@@ -9,12 +9,12 @@ protocol ValueSealer: Sendable {
     /// - Parameter context: the key in the store, which the value may be bound to.
     func seal(_ plain: [UInt8], context: [UInt8]) throws -> [UInt8]
 
-    /// Opens a value that `matches`; nil when that takes somebody else's help.
+    /// Decrypts a value that `matches`; returns nil if that needs a call to a KMS plugin.
     ///
-    /// Throws when the value was changed, or sealed with another secret of the same name.
+    /// Throws if the value was tampered with, or encrypted with another secret of the same name.
     func openAtOnce(_ value: [UInt8], context: [UInt8]) throws -> [UInt8]?
 
-    /// The same with that help.
+    /// Decrypts a value that `matches`, calling a KMS plugin if necessary.
     func open(_ value: [UInt8], context: [UInt8]) async throws -> [UInt8]
 }
 

@@ -2,7 +2,7 @@ internal import Core
 internal import Logging
 internal import Store
 
-/// Lets the store forget history: what is older than one to two intervals can no longer be read or watched from.
+/// Compacts the store: revisions older than one to two intervals can no longer be read or watched from.
 struct Compactor: Sendable {
     private static let interval = Duration.seconds(300)
 

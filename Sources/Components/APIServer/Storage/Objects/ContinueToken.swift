@@ -6,7 +6,7 @@ internal import KubernetesAPI
 struct ContinueToken: Hashable {
     private static let version = "meta.k8s.io/v1"
 
-    /// In place of a revision: whatever is there now, though it is not what the list began with.
+    /// The special revision that continues at the latest state, even though the list began at another.
     static let newest: Int64 = -1
 
     var revision: Int64

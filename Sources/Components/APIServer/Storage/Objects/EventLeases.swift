@@ -2,8 +2,8 @@ internal import Core
 internal import Store
 internal import Synchronization
 
-/// The leases that make events lapse after an hour. One lease serves all events of some time, so that a store with
-/// many events has few leases.
+/// The store leases that expire events after an hour. One lease serves all events of a period, so that many events need
+/// few leases.
 final class EventLeases: Sendable {
     private struct Current {
         var id: Int64
@@ -22,7 +22,7 @@ final class EventLeases: Sendable {
         self.clock = clock
     }
 
-    /// A lease that lapses in an hour, or a little later.
+    /// Returns a lease that expires in an hour, or a little later.
     func lease(_ store: any KeyValueStore) async throws -> Int64 {
         let now = self.clock.steady()
         let known = self.current.withLock { current -> Int64? in

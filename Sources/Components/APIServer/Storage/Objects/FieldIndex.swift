@@ -4,17 +4,17 @@ internal import Store
 internal import Synchronization
 internal import Wire
 
-/// Finds the objects of a kind by the text in one of their fields, without a look at the others.
+/// An index of a kind's objects by the value of one string field.
 final class FieldIndex: Sendable {
     private struct State {
         /// The field value of each key, and the keys of each value.
         var texts: [[UInt8]: String] = [:]
         var keys: [String: Set<[UInt8]>] = [:]
-        /// Every change up to here is in it.
+        /// The revision up to which the index is complete.
         var revision: Int64 = 0
         /// Nil while it does not follow the store.
         var watch: StoreWatch?
-        /// Those who wait until it has gone on.
+        /// The tasks that wait for the index to advance.
         var waiters: [CheckedContinuation<Void, Never>] = []
 
         mutating func set(_ key: [UInt8], _ text: String?) {
@@ -28,7 +28,7 @@ final class FieldIndex: Sendable {
 
     private static let pauseAfterFailure = Duration.milliseconds(100)
 
-    /// As field selectors name it.
+    /// The indexed field, as field selectors name it.
     let field: String
     let codec: StorageCodec
     private let path: MessagePath
@@ -48,7 +48,7 @@ final class FieldIndex: Sendable {
         self.clock = clock
     }
 
-    /// The objects that have the text in the field, in the order of their keys, as of one revision: the newest.
+    /// Returns the objects with this value in the field, sorted by key, as of the latest revision.
     func find(_ text: String) async throws -> (values: [StoredValue], revision: Int64) {
         let newest = try await self.store.currentRevision()
         if self.state.withLock({ $0.revision < newest }) { await self.catchUp() }
@@ -63,7 +63,7 @@ final class FieldIndex: Sendable {
         return (values, revision)
     }
 
-    /// Waits for the next word of the store, which comes at once.
+    /// Requests a progress notification from the store, and waits for it.
     private func catchUp() async {
         await withCheckedContinuation { continuation in
             let watch = self.state.withLock { state in
@@ -81,7 +81,7 @@ final class FieldIndex: Sendable {
             do {
                 try await self.follow()
             } catch {
-                // Fallen behind, or the store failed: begin anew. Until then every object is looked at.
+                // The index has fallen behind, or the store failed: start over. Until then lookups scan all objects.
             }
             let waiters = self.state.withLock { state in
                 defer { state = State() }

@@ -9,7 +9,7 @@ extension Message {
         set { self[1] = newValue }
     }
 
-    /// Namespace and name as log lines and error texts give them.
+    /// The object's name, for log lines and error messages.
     var objectName: String { self.objectMeta.name }
 
     /// A field by its JSON name.

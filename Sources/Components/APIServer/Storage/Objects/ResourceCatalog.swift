@@ -5,7 +5,7 @@ internal import Synchronization
 final class ResourceCatalog: Sendable {
     private struct State {
         var resources: ResourceRegistry
-        /// Counts the changes, for what is made of the resources and kept.
+        /// The number of changes so far, by which caches of derived data are invalidated.
         var version = 0
         var observers: [AsyncStream<Void>.Continuation] = []
     }
@@ -25,7 +25,7 @@ final class ResourceCatalog: Sendable {
     /// A number that changes whenever the resources do.
     var version: Int { self.state.withLock { $0.version } }
 
-    /// Serves these custom resources, and none that were added before.
+    /// Replaces all served custom resources with these.
     func replace(custom: [ResourceDefinition]) {
         let resources = self.builtIn.adding(custom)
         let observers = self.state.withLock { state in
@@ -36,7 +36,7 @@ final class ResourceCatalog: Sendable {
         for observer in observers { observer.yield() }
     }
 
-    /// Tells of every change from now on.
+    /// Notifies the observer of every later change.
     func notify(_ observer: AsyncStream<Void>.Continuation) {
         self.state.withLock { $0.observers.append(observer) }
     }

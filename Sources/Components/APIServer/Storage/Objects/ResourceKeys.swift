@@ -22,7 +22,7 @@ struct ResourceKeys: Hashable, Sendable {
         return (start, Self.end(ofPrefix: start))
     }
 
-    /// The first key after all that begin with a prefix that ends with a slash: the next character is "0".
+    /// Returns the exclusive end of the key range of a prefix that ends with a slash: "0" follows "/".
     private static func end(ofPrefix prefix: [UInt8]) -> [UInt8] {
         var end = prefix
         end[end.count - 1] += 1

@@ -30,9 +30,9 @@ struct ResourceStorage: Sendable {
 
     let store: any KeyValueStore
     let codec: StorageCodec
-    /// Of kinds whose objects lapse.
+    /// The leases, for kinds whose objects expire.
     let leases: EventLeases?
-    /// Finds some of them by a field.
+    /// The index of the objects by a field, if there is one.
     let index: FieldIndex?
 
     private func lease() async throws -> Int64 {
@@ -55,7 +55,7 @@ struct ResourceStorage: Sendable {
         try self.codec.decode(try await self.value(namespace: namespace, name: name))
     }
 
-    /// The object as it was of late, or nil when there is none now.
+    /// Returns the object, possibly slightly stale; nil only if it does not exist now.
     func find(namespace: String, name: String) async throws -> Message? {
         try await self.recent(self.codec.keys.key(namespace: namespace, name: name)).map { try self.codec.decode($0) }
     }
@@ -66,7 +66,7 @@ struct ResourceStorage: Sendable {
         return try await self.store.get(key, revision: ReadRevision.newest).value
     }
 
-    /// All objects of a namespace, or of all, as they were of late.
+    /// Returns all objects of a namespace, or of all namespaces, possibly slightly stale.
     func list(namespace: String? = nil) async throws -> [Message] {
         let range = self.codec.keys.range(namespace: namespace)
         let page = try await self.store.list(
@@ -95,7 +95,7 @@ struct ResourceStorage: Sendable {
 
     /// The store operation that a change requires.
     private enum Step {
-        /// Nothing is to be written: so it ends.
+        /// Nothing is to be written, and this is the result.
         case nothing(Result<Updated, any Error>)
         case put(Message, [UInt8])
         case delete(Message)
@@ -112,7 +112,7 @@ struct ResourceStorage: Sendable {
         }
     }
 
-    /// Changes an object by what `change` makes of it, which is asked again when another write came between.
+    /// Updates an object with `change`, which is called again if another write came first.
     func update(
         namespace: String,
         name: String,
@@ -120,7 +120,7 @@ struct ResourceStorage: Sendable {
         _ change: (Message) async throws -> Change
     ) async throws -> Updated {
         let key = self.codec.keys.key(namespace: namespace, name: name)
-        // A recent state will mostly do: a write finds out whether it is the newest.
+        // A slightly stale read usually suffices, because the write detects a conflict.
         guard var known = try await self.recent(key) else { throw self.notFound(name) }
         var isNewest = false
         for _ in 0..<Self.attemptsMax {
@@ -146,7 +146,7 @@ struct ResourceStorage: Sendable {
                 case .absent: throw self.notFound(name)
                 }
             case .nothing(let outcome):
-                // Nothing is written that would show whether it was the newest.
+                // Without a write, nothing would detect a stale read, so the latest value is checked.
                 let newest = isNewest ? known : try await self.value(namespace: namespace, name: name)
                 guard newest.modRevision != known.modRevision else { return try outcome.get() }
                 (known, isNewest) = (newest, true)

@@ -6,7 +6,7 @@ internal import Wire
 
 /// Turns the objects of one resource into stored bytes and back.
 final class StorageCodec: Sendable {
-    /// Lists, events and reviews wrap an object in a few more levels.
+    /// The maximum nesting depth of a stored object. Lists, events and reviews wrap it in a few more levels.
     private static let depthMax = JSONParser.depthMax - 8
 
     /// The resource in the version that is stored; of custom resources in the version that was asked for.
@@ -21,7 +21,7 @@ final class StorageCodec: Sendable {
     }
 
     /// The object with its resource version.
-    /// - Parameter revision: another than the one of the value.
+    /// - Parameter revision: the resource version to set instead of the value's own.
     func decode(_ stored: StoredValue, revision: Int64? = nil) throws -> Message {
         var message = try self.decode(stored.value)
         message.objectMeta.resourceVersion = String(revision ?? stored.modRevision)
@@ -43,7 +43,7 @@ final class StorageCodec: Sendable {
     func encode(_ object: Message) throws(StatusError) -> [UInt8] {
         var object = object
         object.objectMeta.resourceVersion = ""
-        // Where a webhook converts, it is asked on the way to the store.
+        // With a conversion webhook, the conversion happens on the way to the store instead.
         if var custom = object.unstructured, self.definition.custom?.converter == nil {
             custom.apiVersion = self.definition.storageVersion
             object = custom.underlying

@@ -1,6 +1,6 @@
 internal import Store
 
-/// A store that shows what lies in the one below it in another form. What has no form goes through as it is.
+/// A store that presents the values of an underlying store in another form. Everything else passes through unchanged.
 protocol StoreLayer: KeyValueStore {
     var base: any KeyValueStore { get }
 }

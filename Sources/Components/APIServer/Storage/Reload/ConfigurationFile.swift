@@ -1,11 +1,11 @@
 internal import Documents
 
-/// A file that configures a part of the server can not be used.
+/// An error in one of the server's configuration files.
 package struct ConfigurationError: Error, Hashable, CustomStringConvertible {
     /// The field, and what is wrong with it.
     package var description: String
 
-    /// Says of whatever `body` throws that it lies in the configuration.
+    /// Runs `body`, and wraps any error that it throws in a `ConfigurationError`.
     static func wrapping<Result>(_ body: () throws -> Result) throws(ConfigurationError) -> Result {
         do {
             return try body()
@@ -25,7 +25,7 @@ struct ConfigurationFile {
         try self.init(value, kind: kind, versions: versions)
     }
 
-    /// The same from a value that stands in another file.
+    /// Reads a configuration of this kind that is embedded in another file.
     init(_ value: JSONValue, kind: String, versions: Set<String>) throws {
         guard value["kind"]?.string == kind, versions.contains(value["apiVersion"]?.string ?? "") else {
             let names = versions.sorted().joined(separator: ", ")
@@ -35,7 +35,7 @@ struct ConfigurationFile {
     }
 }
 
-/// A value of a configuration file with its place.
+/// A value in a configuration file, with its field path.
 struct ConfigurationField {
     let path: String
     let value: JSONValue

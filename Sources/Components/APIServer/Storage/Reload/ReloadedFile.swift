@@ -4,8 +4,8 @@ internal import Logging
 internal import Synchronization
 internal import Transport
 
-/// A file that is read anew as it changes, and how that went. What is wrong with a new text is told once, and leaves
-/// things as they were. State: `Mutex`.
+/// A file that is reloaded when it changes, with reload statistics. An invalid text is reported once, and the previous
+/// one stays in force. State: `Mutex`.
 final class ReloadedFile: Sendable {
     /// Counts of successful and failed reloads.
     struct Tally: Sendable {
@@ -42,8 +42,8 @@ final class ReloadedFile: Sendable {
 
     var tally: Tally { self.state.withLock { $0.tally } }
 
-    /// Hands each new text to `apply` until the task is cancelled. A text for which that throws a `ConfigurationError`
-    /// is wrong for good; after any other error it is tried again.
+    /// Passes each new text to `apply` until the task is cancelled. A text for which it throws a `ConfigurationError`
+    /// is not retried; after any other error it is.
     func run(logger: Logger, _ apply: (String) async throws -> Void) async {
         repeat {
             await self.check(logger, apply)

@@ -1,16 +1,16 @@
 internal import Synchronization
 
-/// Lets many wait for one answer: while a call runs, whoever wants another shares its outcome. State: `Mutex`.
+/// Coalesces concurrent calls: while one runs, further callers share its result. State: `Mutex`.
 final class SharedCall<Value: Sendable>: Sendable {
     private let running = Mutex<Task<Value, any Error>?>(nil)
 
     var isRunning: Bool { self.running.withLock { $0 != nil } }
 
-    /// The outcome of the call that runs, or else of `body`. Whoever goes away does not end it for the others.
+    /// Returns the result of the running call, or else runs `body`. Cancelling one caller does not affect the others.
     func run(_ body: @escaping @Sendable () async throws -> Value) async throws -> Value {
         let task = self.running.withLock { running in
             if let task = running { return task }
-            // The bridge between the many who wait: a child of one of them would end with that one.
+            // The task is unstructured, because a child task would be cancelled with the one caller that started it.
             let task = Task {
                 defer { self.running.withLock { $0 = nil } }
                 return try await body()

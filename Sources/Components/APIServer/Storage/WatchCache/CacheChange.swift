@@ -1,13 +1,13 @@
 internal import KubernetesAPI
 internal import Wire
 
-/// The next change that means something to the server's own rules, after a revision of the store.
+/// A wait for the next relevant change to a resource after a revision of the store.
 struct CacheChange: Sendable {
     let watchCache: WatchCache
     let interest: WatchInterest
     let cursor: Int64
 
-    /// Returns when something else than a status has changed, when that can no longer be told, or when the task is
+    /// Returns when something other than a status has changed, when the cache cannot tell any more, or when the task is
     /// cancelled.
     func wait() async {
         var cursor = self.cursor
@@ -23,7 +23,7 @@ struct CacheChange: Sendable {
         return Self.withoutStatus(object) != Self.withoutStatus(old)
     }
 
-    /// An object without what its status, and who wrote that, says.
+    /// Returns the object without its status, resource version and managed fields.
     private static func withoutStatus(_ object: Message) -> Message {
         var object = object
         object.objectMeta.resourceVersion = ""

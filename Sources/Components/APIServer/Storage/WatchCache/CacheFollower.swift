@@ -3,7 +3,7 @@ internal import KubernetesAPI
 internal import Store
 internal import Wire
 
-/// Keeps something up with all objects of a kind, a moment behind the store.
+/// Keeps a consumer in sync with all objects of a kind, slightly behind the store.
 struct CacheFollower: Sendable {
     private let objects: ResourceStorage
     private let watchCache: WatchCache
@@ -27,7 +27,7 @@ struct CacheFollower: Sendable {
             do {
                 try await self.follow(reset: reset, change: change)
             } catch {
-                // Fallen behind, or the store failed: begin anew.
+                // The follower has fallen behind, or the store failed: start over.
                 try? await self.clock.sleep(for: .milliseconds(100))
             }
         }

@@ -14,16 +14,16 @@ struct EventWindow {
 
     /// The capacity of an event window.
     struct Limits {
-        /// Changes.
+        /// The maximum number of changes.
         var eventsMax = 4096
-        /// Bytes of objects as they are stored, before and after their changes.
+        /// The maximum size in bytes of the stored objects, before and after their changes.
         var bytesMax = 16 << 20
-        /// The newest changes, which keep what was decoded and encoded of them; older ones are made anew for the few
-        /// who still come for them.
+        /// The number of newest changes that keep their decoded and encoded forms. Older ones are decoded again for the
+        /// few watchers that still need them.
         var readyMax = 512
-        /// The newest changes, which stay however old they are.
+        /// The number of newest changes that are kept regardless of their age.
         var eventsMin = 100
-        /// The calls of `age()` that an older change outlives.
+        /// The number of calls of `age()` that an older change survives.
         var ageMax = 4
     }
 
@@ -46,14 +46,14 @@ struct EventWindow {
     /// A revision after which no change has arrived.
     var lastChange: Int64 { self.events.last?.revision ?? self.floor }
 
-    /// Takes a batch in; all events of one revision come in the same one.
+    /// Appends a batch. All events of one revision must be in the same batch.
     mutating func append(_ batch: [WatchCacheEvent], revision: Int64) {
         let ready = max(0, self.events.count - self.limits.readyMax)
         self.events.append(contentsOf: batch)
         self.bytes += batch.reduce(0) { $0 + $1.storedBytes }
         self.revision = max(self.revision, revision)
         for event in self.events[ready..<max(ready, self.events.count - self.limits.readyMax)] { event.release() }
-        // Twice the size before it is cut, so that cutting costs little per event.
+        // The window grows to twice its limit before it is trimmed, so that trimming costs little per event.
         guard self.events.count > self.limits.eventsMax * 2 || self.bytes > self.limits.bytesMax * 2 else { return }
         self.cut()
     }
@@ -68,7 +68,7 @@ struct EventWindow {
         if self.marks.count > self.limits.ageMax { self.cut(through: self.marks.removeFirst()) }
     }
 
-    /// Lets the oldest changes go, those of one revision together: as many as the limits demand, and the stale ones.
+    /// Drops the oldest changes, whole revisions at a time: as many as the limits demand, and the stale ones.
     private mutating func cut(through stale: Int64 = 0) {
         var excess = 0
         while excess < self.events.count,

@@ -8,7 +8,7 @@ final class ObjectMirror<T: TypedMessage>: Sendable {
     private let objects: ResourceStorage
     private let follower: CacheFollower
     private struct State {
-        /// By the key of their namespace, which ends with a slash, and then by their own.
+        /// The objects by their namespace's key prefix, which ends with a slash, and then by their own key.
         var places: [[UInt8]: [[UInt8]: T]] = [:]
         var generation: UInt64 = 0
 
@@ -40,8 +40,8 @@ final class ObjectMirror<T: TypedMessage>: Sendable {
         self.state.withLock { $0.places.values.flatMap { $0.values } }
     }
 
-    /// Those of a namespace, as last seen; of a kind without namespaces all. They are not copied, so that every request
-    /// can look through them.
+    /// Returns the objects of a namespace as last seen, or all objects of a cluster-scoped kind. They are not copied,
+    /// so that every request can afford to scan them.
     func all(in namespace: String) -> Dictionary<[UInt8], T>.Values {
         let place = self.objects.codec.keys.range(namespace: namespace).start
         return self.state.withLock { $0.places[place] ?? [:] }.values

@@ -7,12 +7,12 @@ internal import Synchronization
 /// A watcher is a cursor in the cache's window of recent events: it costs nothing while it is idle, and one that reads
 /// too slowly falls out of the window and is told so; it never holds up another.
 final class WatchCache: Sendable {
-    /// The cursor is older than what the window holds.
+    /// The error for a cursor that is older than the window.
     struct Expired: Error {
         var oldest: Int64
     }
 
-    /// The server stops, or what was watched is served no more or otherwise: clients are to begin anew.
+    /// The error when the server stops, or the resource is removed or redefined. Clients must start a new watch.
     struct Ended: Error {}
 
     private struct State {
@@ -66,7 +66,7 @@ final class WatchCache: Sendable {
         for try await batch in watch { self.fanOut(batch) }
     }
 
-    /// Adds changes to the window and wakes those whom they concern; of progress alone all are told.
+    /// Adds changes to the window and wakes the interested watchers. A progress notification wakes all of them.
     private func fanOut(_ batch: StoreWatchBatch) {
         let events = batch.events.map { WatchCacheEvent($0, codec: self.codec) }
         let fields = self.state.withLock { $0.waiters.fields }
@@ -81,7 +81,7 @@ final class WatchCache: Sendable {
         let (waiters, passed) = self.state.withLock { state in
             let passed = state.window?.revision
             state.window?.append(events, revision: batch.revision)
-            // Who came meanwhile with another field was not thought of.
+            // A watcher that has arrived meanwhile with another field was not considered, so all are woken.
             guard let concerned, state.waiters.fields.isSubset(of: fields) else {
                 return (state.waiters.takeAll(), passed)
             }
@@ -103,7 +103,7 @@ final class WatchCache: Sendable {
     /// A number that rises with every change to the resource; nil while the cache does not follow the store.
     var generation: UInt64? { self.state.withLock { $0.window?.lastChange }.map { UInt64(clamping: $0) } }
 
-    /// Asks the store up to where the window is complete, so that watchers of a quiet resource can be told.
+    /// Requests a progress notification from the store, so that watchers of a quiet resource learn the revision.
     func requestProgress() {
         self.state.withLock { $0.watch }?.requestProgress()
     }
@@ -133,7 +133,7 @@ final class WatchCache: Sendable {
         for waiter in waiters { waiter.resume(returning: passed) }
     }
 
-    /// Ends all watches once they have told what is known by now, and the following of the store.
+    /// Stops following the store, and ends all watches once they have delivered the known changes.
     func end() {
         let (waiters, passed, watch) = self.state.withLock { state in
             state.isOver = true
@@ -144,8 +144,8 @@ final class WatchCache: Sendable {
         for waiter in waiters { waiter.resume(returning: passed) }
     }
 
-    /// The changes after `cursor`, as soon as there are any of interest or the window is told to be complete.
-    /// - Parameter isForClient: `Ended` is thrown as soon as the server stops.
+    /// Returns the changes after `cursor`, as soon as there are any of interest or the store reports progress.
+    /// - Parameter isForClient: if true, `Ended` is thrown as soon as the server stops.
     func next(
         after cursor: Int64,
         _ interest: WatchInterest = .everything,
@@ -169,7 +169,7 @@ final class WatchCache: Sendable {
                     guard case .upToDate = state.window?.read(after: cursor) else { return state.window == nil }
                     return true
                 }
-                // The window may have left this behind while nothing in it was of interest.
+                // The window may have moved past the cursor while nothing in it was of interest.
                 cursor = max(cursor, passed ?? cursor)
                 isConfirmed = passed == cursor
             }

@@ -3,8 +3,8 @@ internal import Store
 internal import Wire
 
 extension WatchCacheEvent {
-    /// All that somebody may be interested in to whom the change matters; nil where that cannot be told.
-    /// - Parameter fields: those that somebody is interested in.
+    /// Returns every watch interest that this change matches; nil if that cannot be determined.
+    /// - Parameter fields: the fields that watchers are interested in.
     func interests(fields: Set<String>) -> [WatchInterest]? {
         var interests: [WatchInterest] = [.everything, .key(self.key)]
         if let slash = self.key.lastIndex(of: UInt8(ascii: "/")) {

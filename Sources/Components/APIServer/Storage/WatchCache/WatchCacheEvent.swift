@@ -20,7 +20,7 @@ final class WatchCacheEvent: Sendable {
         var current: Message?
         var previous: Message?
         var encodings: [EncodingKey: ByteBuffer] = [:]
-        /// Nothing is kept any more.
+        /// True once decoded and encoded forms are no longer cached.
         var isReleased = false
     }
 
@@ -65,7 +65,7 @@ final class WatchCacheEvent: Sendable {
         return message
     }
 
-    /// The object before the change; it bears the revision of the change, as deletions are told.
+    /// Returns the object before the change, with the change's revision, as `DELETED` events carry it.
     func previous() throws -> Message? {
         guard let value = self.previousValue else { return nil }
         if let message = self.cache.withLock({ $0.previous }) { return message }
@@ -74,7 +74,7 @@ final class WatchCacheEvent: Sendable {
         return message
     }
 
-    /// The bytes for `key`, made by the first who asks.
+    /// Returns the encoding for `key`, which the first caller makes and later ones share.
     func encoding(_ key: EncodingKey, _ make: () throws -> ByteBuffer) rethrows -> ByteBuffer {
         if let bytes = self.cache.withLock({ $0.encodings[key] }) { return bytes }
         let bytes = try make()

@@ -13,7 +13,7 @@ final class WatchCaches: Sendable {
 
     private struct CacheKey: Hashable {
         var prefix: String
-        /// A custom resource is followed in each version for itself, and anew when its definition changes.
+        /// The custom kind. Each version has its own cache, and gets a new one when its CRD changes.
         var custom: CustomKind?
     }
 
@@ -57,7 +57,7 @@ final class WatchCaches: Sendable {
         return sum
     }
 
-    /// Ends the watches of custom resources whose definitions are gone or say something else by now.
+    /// Ends the watches of custom resources whose CRDs were deleted or have changed.
     func keep(custom kinds: Set<CustomKind>) {
         let over = self.watchCaches.withLock { watchCaches in
             let over = watchCaches.filter { watchCache in watchCache.key.custom.map { !kinds.contains($0) } ?? false }

@@ -2,7 +2,7 @@
 /// while other objects change.
 enum WatchInterest: Hashable, Sendable {
     case everything
-    /// Objects whose keys begin so: those of a namespace.
+    /// The objects whose keys have this prefix: those of one namespace.
     case keys(prefix: [UInt8])
     /// One object.
     case key([UInt8])

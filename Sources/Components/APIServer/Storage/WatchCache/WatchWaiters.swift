@@ -1,6 +1,6 @@
 /// The watchers that wait for a change, by what they are interested in.
 struct WatchWaiters {
-    /// Is told up to which revision nothing happened that would have been of interest.
+    /// A waiting watcher, resumed with the revision up to which nothing of interest happened.
     typealias Waiter = CheckedContinuation<Int64?, Never>
 
     private var waiters: [WatchInterest: [UInt64: Waiter]] = [:]
@@ -24,7 +24,7 @@ struct WatchWaiters {
         if case .field(let field, _) = interest { self.fieldCounts[field, default: 0] += 1 }
     }
 
-    /// Nil when it waits no longer.
+    /// Removes and returns a waiter; nil if it is no longer waiting.
     mutating func take(id: UInt64) -> Waiter? {
         guard let interest = self.interests.removeValue(forKey: id) else { return nil }
         defer { if self.waiters[interest]?.isEmpty == true { self.waiters[interest] = nil } }
@@ -32,7 +32,7 @@ struct WatchWaiters {
         return self.waiters[interest]?.removeValue(forKey: id)
     }
 
-    /// All who are interested in one of these.
+    /// Removes and returns the waiters that have one of these interests.
     mutating func take(_ wanted: Set<WatchInterest>) -> [Waiter] {
         wanted.flatMap { interest -> [Waiter] in
             guard let found = self.waiters.removeValue(forKey: interest) else { return [] }

@@ -3,7 +3,8 @@ internal import Identity
 internal import Transport
 
 extension RemoteServers.Peer {
-    /// The server of a kubeconfig, as the webhooks of authentication and authorization are told.
+    /// Reads the server from a kubeconfig, the format in which authentication and authorization webhooks are
+    /// configured.
     init(kubeconfig yaml: String) throws {
         let connection = try Kubeconfig(yaml: yaml).connection()
         self.init(

@@ -6,14 +6,14 @@ internal import Transport
 
 /// Connections to servers outside of the cluster's own parts: webhooks and identity providers.
 final class RemoteServers: Sendable {
-    /// A server, and by whom its certificate must be issued.
+    /// A server, with the TLS settings for connecting to it.
     struct Peer: Hashable, Sendable {
         var url: HTTPURL
-        /// PEM text; nil: the authorities of the operating system.
+        /// The CA bundle (PEM); nil uses the operating system's root CAs.
         var authorityPEM: String?
         /// The name that the server's certificate must bear, if not the URL's host.
         var serverName: String?
-        /// With what this server shows itself; nil: with nothing.
+        /// The client certificate that this server presents, if any.
         var certificate: RenewableCertificate?
         var token: String?
         var trustsAnyone = false
@@ -43,7 +43,7 @@ final class RemoteServers: Sendable {
 
     private static let answerBytesMax = 8 << 20
     private static let clientsMax = 256
-    /// Connections to one server for what clients ask of it.
+    /// The maximum number of connections to one server for proxied requests.
     private static let proxiedMax = 10_000
 
     private struct Key: Hashable {
@@ -81,7 +81,7 @@ final class RemoteServers: Sendable {
         )
     }
 
-    /// Paths share the connections of their server.
+    /// Returns the client for a server. All paths of one server share its connections.
     func client(_ peer: Peer, use: Use) async throws -> HTTPClient {
         var key = Key(peer: peer, use: use)
         key.peer.url.path = "/"

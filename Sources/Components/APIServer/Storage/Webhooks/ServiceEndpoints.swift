@@ -5,7 +5,7 @@ internal import Transport
 struct ServiceEndpoints: Sendable {
     let stored: StoredObjects
 
-    /// The port of a service that has a number.
+    /// Returns the Service's port with this number.
     static func port(_ number: Int32, of service: CoreV1.Service) throws -> CoreV1.ServicePort {
         guard let found = service.spec.ports.first(where: { $0.port == number }) else {
             throw StatusError.serviceUnavailable(
@@ -37,7 +37,7 @@ struct ServiceEndpoints: Sendable {
         }
     }
 
-    /// - Parameter service: as it was asked for.
+    /// - Parameter service: the Service's name as it was requested.
     static func missing(behind service: String) -> StatusError {
         .serviceUnavailable("no endpoints available for service \"\(service)\"")
     }

@@ -5,7 +5,7 @@ internal import NIOCore
 internal import Synchronization
 internal import Transport
 
-/// One blob on its way into a file. What breaks off goes on from where it was.
+/// The download of one blob into a file. An interrupted download is resumed where it stopped.
 final class BlobDownload: Sendable {
     /// The maximum number of consecutive attempts that break off without any data.
     private static let fruitlessMax = 3
@@ -20,16 +20,16 @@ final class BlobDownload: Sendable {
     private let idleTimeout: Duration
     private let clock: any WallClock
     private let onWrite: @Sendable () -> Void
-    /// Whatever has come, in all attempts.
+    /// The number of bytes received in all attempts.
     private let arrived = Atomic<Int64>(0)
     /// The number of bytes written to the file.
     private let received = Atomic<Int64>(0)
-    /// Of what is in the file, which so need not be read again to check it.
+    /// The running hash of the file's content, so that the file need not be read again to verify it.
     private let hash = Mutex(SHA256())
 
     /// - Parameters:
     ///   - idleTimeout: how long the host may send nothing.
-    ///   - onWrite: told whenever there is more of it in the file.
+    ///   - onWrite: called whenever more data has been written to the file.
     init(
         _ connection: RegistryConnection,
         _ digest: ImageDigest,
@@ -48,7 +48,7 @@ final class BlobDownload: Sendable {
         self.onWrite = onWrite
     }
 
-    /// - Returns: the digest of what came, whatever was expected.
+    /// - Returns: the digest of the downloaded data, which may differ from the expected one.
     @discardableResult
     func run() async throws -> ImageDigest {
         var most: Int64 = 0
@@ -60,7 +60,7 @@ final class BlobDownload: Sendable {
             } catch let error as RuntimeError where error.code != .unavailable {
                 throw error
             } catch let error as SyscallError {
-                // The disk's fault: nobody knows how much of the last piece is in the file.
+                // A disk error is not retried, because it is unknown how much of the last write reached the file.
                 throw error
             } catch  where !Task.isCancelled {
                 let now = self.received.load(ordering: .relaxed)
@@ -107,7 +107,7 @@ final class BlobDownload: Sendable {
                 try await self.write(full, to: file)
             }
         } catch let error as TransportError {
-            // What came before it broke off need not come again.
+            // The data received before the failure is written, so that it need not be downloaded again.
             try await self.write(batch, to: file)
             throw error
         }
@@ -129,7 +129,7 @@ final class BlobDownload: Sendable {
         self.onWrite()
     }
 
-    /// Throws once nothing has come for too long.
+    /// Throws once no data has arrived for `idleTimeout`.
     private func watch() async throws -> Never {
         var seen: Int64 = -1
         while true {

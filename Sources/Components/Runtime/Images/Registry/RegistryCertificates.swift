@@ -3,15 +3,15 @@ internal import Transport
 
 /// The certificates with which a host is called.
 struct RegistryCertificates {
-    /// Files with authorities that are trusted besides the system's.
+    /// The files of the CAs that are trusted in addition to the system's.
     var authorities: [String] = []
-    /// Files with a certificate and its key; without a second the first has both.
+    /// The files of the client certificate and its key. Without a key file, the first file holds both.
     var client: (certificate: String, key: String?)?
     var skipsVerification = false
 
     init() {}
 
-    /// Those in a directory without a `hosts.toml`, by their names' ends, as Docker has it.
+    /// Finds the certificates in a directory without a `hosts.toml` by their file extensions, as Docker does.
     init(in directory: String) throws {
         let names = try Files.names(in: directory).sorted()
         self.authorities = names.filter { $0.hasSuffix(".crt") }.map { "\(directory)/\($0)" }
@@ -23,7 +23,7 @@ struct RegistryCertificates {
         self.client = ("\(directory)/\(name)", "\(directory)/\(key)")
     }
 
-    /// The same, read.
+    /// The TLS configuration, read from these files.
     var tls: TLSClientConfiguration {
         get throws {
             var tls = TLSClientConfiguration()

@@ -2,7 +2,7 @@ internal import Core
 internal import Linux
 internal import Logging
 
-/// Fetches an image's parts from the hosts that have them: from the first that can, and from the next if it fails.
+/// Fetches an image's parts from a list of hosts, trying them in order until one succeeds.
 final class RegistryClient: Sendable {
     private let connections: [RegistryConnection]
     private let reference: ImageReference
@@ -29,9 +29,8 @@ final class RegistryClient: Sendable {
         try await self.first(ImageDigest(name) == nil ? .resolve : .pull) { try await $0.manifest(name) }
     }
 
-    /// Fetches a blob into a file.
-    /// - Parameter onWrite: told whenever there is more of it in the file. If a host sends something else, the next one
-    ///   is asked, and it comes anew.
+    /// Fetches a blob into a file. If a host sends the wrong content, the download restarts from the next host.
+    /// - Parameter onWrite: called whenever more data has been written to the file.
     func blob(
         _ digest: ImageDigest,
         size: Int64,
@@ -52,7 +51,7 @@ final class RegistryClient: Sendable {
         for connection in self.connections { await connection.shutdown() }
     }
 
-    /// The last failure, which is the registry's own, is told; the others' are logged.
+    /// Tries the capable hosts in order. Throws the last failure, which is the registry's own, and logs the others.
     private func first<Value>(
         _ capability: RegistryHost.Capability,
         _ body: (RegistryConnection) async throws -> Value

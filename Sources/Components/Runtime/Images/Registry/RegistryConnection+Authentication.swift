@@ -17,7 +17,7 @@ extension RegistryConnection {
         }
     }
 
-    /// Gets what the host wants to see with each request, as its refusal asks for.
+    /// Obtains the `Authorization` value for later requests, as the host's `WWW-Authenticate` challenges ask.
     func authenticate(_ headers: [String], on url: HTTPURL) async throws {
         for challenge in headers.compactMap(AuthenticationChallenge.init) {
             switch challenge {
@@ -36,7 +36,7 @@ extension RegistryConnection {
     private func token(realm: String, service: String?, scope: String?, _ registry: HTTPURL) async throws -> String {
         var fields = [("scope", scope ?? "repository:\(self.reference.repository):pull")]
         if let service { fields.append(("service", service)) }
-        // An identity token goes into a body: addresses are logged on the way.
+        // An identity token is sent in the body, because URLs are logged along the way.
         var isExchange = false
         if case .identity(let token)? = self.credentials {
             isExchange = true

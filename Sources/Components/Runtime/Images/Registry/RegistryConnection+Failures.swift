@@ -10,7 +10,7 @@ extension RegistryConnection {
         var errors: [Entry]?
     }
 
-    /// No answer came, or it broke off. What is not the connection's fault is answered as it is.
+    /// Explains a connection failure. Any other error is returned unchanged.
     func failure(at url: HTTPURL, _ error: any Error) -> any Error {
         guard let transport = error as? TransportError else { return error }
         let place = url.endpoint.description
@@ -35,7 +35,7 @@ extension RegistryConnection {
         return RuntimeError(.unavailable, "\(self.reference): cannot reach \(place): \(transport.dialingText)")
     }
 
-    /// The registry answered with another status than it should.
+    /// Returns the error for an unexpected response status.
     func refusal(_ response: HTTPClientResponse, at url: HTTPURL) async -> RuntimeError {
         let name = "\(self.reference)"
         switch response.status {
@@ -56,7 +56,7 @@ extension RegistryConnection {
         }
     }
 
-    /// Some registries say of what does not exist that it is forbidden.
+    /// Returns the error for a 401 or 403. Some registries also answer that for an image that does not exist.
     func denial(_ status: Int) -> RuntimeError {
         let text =
             self.credentials == nil

@@ -48,8 +48,8 @@ final class RegistryConnection: Sendable {
         return bytes
     }
 
-    /// A blob from an offset on, if the host can do that, or else whole: the answer says so. The caller looks after the
-    /// time.
+    /// Requests a blob from `offset` on. `isPart` is false if the host sends the whole blob instead. The caller must
+    /// enforce a timeout.
     func blob(_ digest: ImageDigest, from offset: Int64) async throws -> (body: HTTPBody, isPart: Bool) {
         let range = offset == 0 ? nil : "bytes=\(offset)-"
         let response = try await self.get("blobs/\(digest)", accept: ["*/*"], range: range, timeout: nil)
@@ -89,7 +89,7 @@ final class RegistryConnection: Sendable {
         var url = first
         for _ in 0...Self.redirectsMax {
             var headers = plain
-            // What is for the registry, such as who we are, is not for the hosts that it sends us to.
+            // Credentials and extra headers are for the registry, and are not sent to the hosts that it redirects to.
             if url.origin == first.origin {
                 for (name, value) in self.host.headers { headers.append(name, value) }
                 if let authorization = self.state.withLock({ $0.authorization }) {

@@ -8,7 +8,7 @@ package enum RegistryCredentials: Sendable {
     /// An identity token (OAuth 2 refresh token), which the registry's token service exchanges for access tokens.
     case identity(String)
 
-    /// From `user:password` in base 64, as Docker's configuration files keep it.
+    /// Decodes `user:password` in base64, as Docker's configuration files store it.
     init?(encoded: String) {
         guard !encoded.isEmpty, let data = Data(base64Encoded: encoded) else { return nil }
         let parts = String(decoding: data, as: UTF8.self).split(separator: ":", maxSplits: 1)
@@ -16,7 +16,7 @@ package enum RegistryCredentials: Sendable {
         self = .basic(user: String(parts[0]), password: String(parts[1]))
     }
 
-    /// The value of an `authorization` header, if they can be shown as they are.
+    /// The value of an `authorization` header; nil for an identity token, which must be exchanged first.
     var authorization: String? {
         switch self {
         case .basic(let user, let password): "Basic " + Data("\(user):\(password)".utf8).base64EncodedString()

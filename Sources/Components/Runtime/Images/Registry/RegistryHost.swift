@@ -1,7 +1,7 @@
 internal import Core
 internal import Transport
 
-/// A machine that serves images: a registry, or one that stands in for it.
+/// A host that serves images: a registry or one of its mirrors.
 struct RegistryHost: Sendable {
     /// An operation that a registry host may be used for.
     enum Capability: String, CaseIterable, Sendable {
@@ -9,7 +9,7 @@ struct RegistryHost: Sendable {
         case pull
         /// Resolving a tag to a digest.
         case resolve
-        /// It may be given images; nobody here does.
+        /// Pushing images, which this runtime never does.
         case push
     }
 
@@ -20,10 +20,10 @@ struct RegistryHost: Sendable {
     var tls = TLSClientConfiguration()
     /// Extra headers for every request to this host.
     var headers: [(name: String, value: String)] = []
-    /// The `hosts.toml` that says how it is called, or would say so; nil: no directory for them is known.
+    /// The path of the host's `hosts.toml`, whether it exists or not; nil if there is no configuration directory.
     var settings: String?
 
-    /// The registry itself, as its name has it.
+    /// Creates the host for a registry itself, from its name.
     init?(registry: String) {
         guard let root = HTTPURL(registry: registry, path: "/v2") else { return nil }
         self.init(root: root)
@@ -33,8 +33,8 @@ struct RegistryHost: Sendable {
         self.root = root
     }
 
-    /// The URL of something below the root. A host that stands in for a registry is told for which, as it may do so
-    /// for several.
+    /// Returns the URL of a path below the root. A mirror gets the registry's name in `ns`, because it may serve
+    /// several registries.
     func url(_ path: String, of registry: String) -> HTTPURL {
         var url = self.root
         url.path += "/" + path

@@ -3,12 +3,12 @@ internal import Linux
 /// The hosts that serve each registry's images: the registry itself, unless a configuration directory names mirrors.
 ///
 /// The directory is laid out as containerd's `certs.d`: in `<host>`, `<host>_<port>_`, or `_default` for all others,
-/// `hosts.toml` names who stands in for a registry; without that file, certificates there (`*.crt`, `*.cert` with
-/// `*.key`) are for the registry itself. It is read anew for each pull, so that changes need no restart.
+/// `hosts.toml` names a registry's mirrors. Without that file, certificates there (`*.crt`, `*.cert` with `*.key`) are
+/// for the registry itself. The directory is reread for each pull, so that changes need no restart.
 package struct RegistryHosts: Sendable {
     private let directory: String?
 
-    /// - Parameter directory: nil or absent: registries alone.
+    /// - Parameter directory: the configuration directory. If it is nil or missing, no mirrors are used.
     package init(directory: String? = nil) {
         self.directory = directory
     }

@@ -43,7 +43,7 @@ struct RegistryHostsFile {
         return hosts
     }
 
-    /// Without a scheme it is https; the API is below `/v2`, unless the file says that the path is all.
+    /// Returns a host's API root. The scheme defaults to https, and `/v2` is appended unless `override_path` is set.
     private func root(_ name: String, _ settings: JSONObject) throws -> HTTPURL {
         let text = name.hasPrefix("http://") || name.hasPrefix("https://") ? name : "https://" + name
         guard var url = HTTPURL(text), !url.path.contains("?") else {
@@ -80,7 +80,7 @@ struct RegistryHostsFile {
         return host
     }
 
-    /// `"both.pem"`, `["both.pem"]` or `[["certificate.pem", "key.pem"]]`; of several the first.
+    /// Parses `client`: `"both.pem"`, `["both.pem"]` or `[["certificate.pem", "key.pem"]]`. Only the first is used.
     private func client(_ settings: JSONObject) throws -> (certificate: String, key: String?)? {
         guard let value = settings["client"] else { return nil }
         if let pair = value.array?.first?.array {

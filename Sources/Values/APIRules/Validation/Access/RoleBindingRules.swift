@@ -32,7 +32,7 @@ enum RoleBindingRules {
         return errors + Check.name(role.name, at: path.child("name"), rule: NameRules.pathSegment)
     }
 
-    /// - Parameter isNamespaced: whether the binding has a namespace, which then is that of the accounts without one.
+    /// - Parameter isNamespaced: true if the binding has a namespace, which is the default for its ServiceAccounts.
     private static func errors(_ subjects: [RBACV1.Subject], isNamespaced: Bool) -> [FieldError] {
         subjects.enumerated().flatMap { index, subject -> [FieldError] in
             let path = FieldPath("subjects").index(index)

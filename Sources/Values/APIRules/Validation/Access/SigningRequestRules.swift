@@ -101,7 +101,7 @@ enum SigningRequestRules {
         return errors
     }
 
-    /// A decision is made through `approval` alone, and what has been said stays.
+    /// Validates an update: only the `approval` subresource may approve or deny, and a decision cannot be removed.
     private static func changeErrors(
         _ request: CertificatesV1.CertificateSigningRequest,
         from old: CertificatesV1.CertificateSigningRequest,

@@ -21,7 +21,7 @@ enum ConfigMapRules {
             }
             let text = map.data.values.reduce(0) { $0 + $1.utf8.count }
             let bytes = map.binaryData.values.reduce(text) { $0 + $1.count }
-            // Kubernetes names the whole object so.
+            // Kubernetes uses the path `[]` for the whole object.
             if bytes > Self.bytesMax { errors.append(.tooLong("[]", max: Self.bytesMax)) }
             return errors
         }

@@ -38,7 +38,7 @@ enum NodeRules {
     }
 
     private static func taintErrors(_ taints: [CoreV1.Taint]) -> [FieldError] {
-        // Kubernetes looks for them here.
+        // Kubernetes reports taint errors under this path.
         let path: FieldPath = "metadata.taints"
         var seen: TextSet = []
         return taints.enumerated().flatMap { index, taint -> [FieldError] in
@@ -60,7 +60,7 @@ enum NodeRules {
         }
     }
 
-    /// A node has one network for its pods of each family.
+    /// Validates a node's pod CIDRs: at most one per IP family.
     private static func networkErrors(_ networks: [String], _ path: FieldPath) -> [FieldError] {
         var errors = networks.enumerated().flatMap { Check.network($1, path.index($0)) }
         let families = Set(networks.map { $0.contains(":") })

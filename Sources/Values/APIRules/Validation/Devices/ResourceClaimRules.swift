@@ -6,9 +6,9 @@ internal import Wire
 enum ResourceClaimRules {
     private typealias API = ResourceV1beta1
 
-    /// The limit of requests, selectors, constraints and configurations, each.
+    /// The maximum number of entries in each list of requests, selectors, constraints or configurations.
     private static let entriesMax = 32
-    /// The limit of an expression, and of a driver's parameters.
+    /// The maximum size of an expression, and of a driver's parameters.
     private static let bytesMax = 10 * 1024
 
     static func register(_ table: inout ValidationRules.Registration) {

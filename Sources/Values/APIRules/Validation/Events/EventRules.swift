@@ -9,7 +9,7 @@ enum EventRules {
 
     static func register(_ table: inout ValidationRules.Registration) {
         table.always(CoreV1.Event.self) { event in
-            // Only clients of the newer sort say when in `eventTime`, and more is asked of them.
+            // Only newer clients set `eventTime`, and stricter rules apply to them.
             event.eventTime.underlying.isEmpty ? Self.oldErrors(event) : Self.newErrors(event)
         }
     }
@@ -35,7 +35,7 @@ enum EventRules {
     }
 
     private static func changeErrors(_ event: CoreV1.Event, from old: CoreV1.Event) -> [FieldError] {
-        // As JSON, for protobuf may carry moments more exactly than a patch gives them back.
+        // Compare as JSON, because protobuf may carry more precise times than a patch sends back.
         let (new, old) = (event.underlying.jsonValue, old.underlying.jsonValue)
         return CoreV1.Event.schema.fieldsInJSONOrder.compactMap(\.json)
             .filter { $0 != "metadata" && $0 != "series" && new[$0] != old[$0] }
@@ -45,7 +45,7 @@ enum EventRules {
             }
     }
 
-    /// Events about nodes and other objects without a namespace stand in `default`.
+    /// Validates the namespace of a legacy event. Events about cluster-scoped objects, such as nodes, go in `default`.
     private static func oldErrors(_ event: CoreV1.Event) -> [FieldError] {
         let (namespace, place) = (event.involvedObject.namespace, event.metadata.namespace)
         let isInPlace = namespace.isEmpty ? place.isEmpty || place == "default" : place == namespace

@@ -4,7 +4,7 @@ internal import Wire
 /// Validation of FlowSchemas, which assign requests to priority levels.
 enum FlowSchemaRules {
     private static let precedenceMax: Int32 = 10_000
-    /// Comes before all others, and is the only one that does.
+    /// The name of the only FlowSchema that may have the highest precedence.
     private static let exempt = "exempt"
     private static let all = "*"
     private static let verbs = [

@@ -5,7 +5,7 @@ internal import Wire
 /// Validation of PriorityLevelConfigurations.
 enum PriorityLevelRules {
     private static let queuesMax: Int32 = 10_000_000
-    /// The bits of a flow's hash from which its queues are dealt.
+    /// The number of bits of a flow's hash that shuffle sharding can use to pick its queues.
     private static let hashBits = 60
 
     static func register(_ table: inout ValidationRules.Registration) {

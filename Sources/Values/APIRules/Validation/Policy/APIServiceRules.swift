@@ -13,7 +13,7 @@ enum APIServiceRules {
     private static func name(_ service: APIRegistrationV1.APIService) -> [FieldError] {
         let wanted = "\(service.spec.version).\(service.spec.group)"
         let name = service.metadata.name
-        // A name that is no name at all is told as that.
+        // An empty or malformed name is reported by the metadata validation instead.
         guard name != wanted, !name.isEmpty, NameRules.pathSegment(name).isEmpty else { return [] }
         let detail = #"must be `spec.version+"."+spec.group`: "# + GoSyntax.quoted(wanted)
         return [.invalid("metadata.name", name, detail)]

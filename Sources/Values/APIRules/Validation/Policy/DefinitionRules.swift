@@ -106,7 +106,7 @@ enum DefinitionRules {
         guard ["None", "Webhook"].contains(conversion.strategy) else {
             return [.notSupported(path.child("strategy"), conversion.strategy, ["None", "Webhook"])]
         }
-        // Messages name the fields as Kubernetes does where it works with them.
+        // The error paths use the field names of Kubernetes' internal type.
         let client = path.child("webhookClientConfig")
         let versions = path.child("conversionReviewVersions")
         let config = conversion.webhook
@@ -166,7 +166,7 @@ enum DefinitionRules {
                 shared += errors(part, first, FieldPath("spec").child(part.name))
                 continue
             }
-            // A version's own schema has another name than one that all share.
+            // The error path is `schema` for a version's own schema, but `validation` for a shared one.
             let name = part.name == "validation" ? "schema" : part.name
             for (index, version) in versions.enumerated() {
                 own[index] += errors(part, version, FieldPath("spec.versions").index(index).child(name))

@@ -11,7 +11,7 @@ enum DefinitionVersionRules {
 
     typealias Version = APIExtensionsV1.CustomResourceDefinitionVersion
 
-    /// A part of a version that Kubernetes tells of at the definition itself where it is the same in all versions.
+    /// A part of a version whose errors Kubernetes reports on the CRD's spec if it is the same in all versions.
     struct Part: Sendable {
         let name: String
         let isSame: @Sendable (Version, Version) -> Bool
@@ -71,7 +71,7 @@ enum DefinitionVersionRules {
     static func costs(_ version: Version, _ path: FieldPath, from old: Version?) -> [FieldError] {
         guard let schema = version.schema?.openAPIV3Schema?.underlying.jsonValue else { return [] }
         let path = path.child("openAPIV3Schema")
-        // Of a schema that is wrong in itself nothing is estimated.
+        // Costs are not estimated for a schema that is not structural.
         guard StructuralRules.errors(schema, path).isEmpty else { return [] }
         return RuleCosts.errors(schema, path, isKnown: old?.schema == version.schema)
     }
@@ -98,7 +98,7 @@ enum DefinitionVersionRules {
         }
     }
 
-    /// Of a path no more is looked at than how it begins.
+    /// Checks only that a JSON path begins with a dot.
     private static func pathErrors(_ path: String, _ place: FieldPath) -> [FieldError] {
         path.hasPrefix(".") ? [] : [.invalid(place, path, "must be a simple json path starting with .")]
     }

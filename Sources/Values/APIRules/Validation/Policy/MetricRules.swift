@@ -7,7 +7,7 @@ enum MetricRules {
 
     static func errors(_ spec: AutoscalingV2.HorizontalPodAutoscalerSpec, _ path: FieldPath) -> [FieldError] {
         let errors = spec.metrics.enumerated().flatMap { Self.errors($1, path.index($0)) }
-        // Metrics of pods say nothing while there are none.
+        // Pod metrics have no values at zero replicas, so they cannot trigger a scale-up.
         let wakes = spec.metrics.contains { $0.type == "Object" || $0.type == "External" }
         guard spec.minReplicas == 0, !wakes else { return errors }
         let detail = "must specify at least one Object or External metric to support scaling to zero replicas"

@@ -3,7 +3,7 @@ internal import Wire
 
 /// Validation of PodDisruptionBudgets, PriorityClasses and Leases.
 enum PolicyRules {
-    /// Greater ones are for the system.
+    /// The highest priority of a user-defined class. Higher values are reserved for the system.
     private static let priorityMax: Int32 = 1_000_000_000
 
     static func register(_ table: inout ValidationRules.Registration) {

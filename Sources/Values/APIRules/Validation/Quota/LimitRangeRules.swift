@@ -51,7 +51,7 @@ enum LimitRangeRules {
         return errors + all.sorted().flatMap { Self.amountErrors(in: limit, name: $0, at: path) }
     }
 
-    /// The amounts of one resource must fit each other.
+    /// Checks that the minimum, maximum and defaults of one resource are consistent.
     private static func amountErrors(
         in limit: CoreV1.LimitRangeItem,
         name: String,

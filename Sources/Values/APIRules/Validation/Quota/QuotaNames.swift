@@ -1,6 +1,6 @@
 internal import KubernetesAPI
 
-/// The names of what quotas and limits count.
+/// The resource names that ResourceQuotas and LimitRanges use.
 enum QuotaNames {
     static let compute: TextSet = [
         "cpu", "memory", "ephemeral-storage", "requests.cpu", "requests.memory", "requests.ephemeral-storage",
@@ -32,7 +32,7 @@ enum QuotaNames {
         return isKnown ? errors : errors + [.invalid(path, .raw(name), "must be a standard resource for containers")]
     }
 
-    /// No amount is negative, and objects and extended resources are counted whole.
+    /// Checks that an amount is not negative, and is an integer for object counts and extended resources.
     static func errors(ofAmount amount: Quantity, of name: String, _ path: FieldPath) -> [FieldError] {
         var errors: [FieldError] = amount.sign < 0 ? [.invalid(path, amount.description, Check.nonNegative)] : []
         if Self.whole.contains(name) || Self.isExtended(name), Quantity(amount.value) != amount {

@@ -4,7 +4,7 @@ internal import Wire
 
 /// Validation of a Service's fields for external load balancers.
 enum LoadBalancerRules {
-    /// The annotation from before there was a field for the networks that may call.
+    /// The legacy annotation for `loadBalancerSourceRanges`.
     private static let sourceRanges = "service.beta.kubernetes.io/load-balancer-source-ranges"
     private static let kubeletPort: Int32 = 10250
     private static let onlyForBalancers = "may only be used when `type` is 'LoadBalancer'"
@@ -45,7 +45,7 @@ enum LoadBalancerRules {
             .flatMap { Check.network(String($0).trimmed, place) }
     }
 
-    /// The port at which a balancer asks a node whether it has endpoints of the service.
+    /// Validates `healthCheckNodePort`, at which a load balancer checks whether a node has endpoints of the Service.
     static func healthCheckErrors(_ spec: CoreV1.ServiceSpec, _ path: FieldPath) -> [FieldError] {
         let port = spec.healthCheckNodePort
         guard Self.needsHealthCheck(spec) else {

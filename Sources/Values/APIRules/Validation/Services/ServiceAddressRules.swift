@@ -8,7 +8,7 @@ enum ServiceAddressRules {
     private static let policies = ["PreferDualStack", "RequireDualStack", "SingleStack"]
 
     static func errors(_ spec: CoreV1.ServiceSpec, _ path: FieldPath) -> [FieldError] {
-        // What an ExternalName service may not have is refused as a whole.
+        // An ExternalName Service may not set these fields at all, which is checked separately.
         guard spec.type != "ExternalName" else { return [] }
         let place = path.child("clusterIPs")
         let addresses = spec.statedClusterIPs
@@ -42,7 +42,8 @@ enum ServiceAddressRules {
         return errors
     }
 
-    /// An IPv4-mapped address (`::ffff:10.96.0.10`) is one of IPv4, and no second address of a service.
+    /// Returns true for an IPv6 address. An IPv4-mapped one (`::ffff:10.96.0.10`) counts as IPv4, so it cannot be the
+    /// second address of an IPv4 Service.
     private static func isIPv6(_ address: String) -> Bool { IPAddress(address)?.isIPv4 == false }
 
     private static func familyErrors(_ spec: CoreV1.ServiceSpec, _ path: FieldPath) -> [FieldError] {
@@ -59,7 +60,8 @@ enum ServiceAddressRules {
         return errors
     }
 
-    /// A second address may come and go, the first stays, unless the service is or was only a name.
+    /// Validates an update: a second cluster IP may be added or removed, but the first is immutable, unless the Service
+    /// is or was of type ExternalName.
     static func updateErrors(_ spec: CoreV1.ServiceSpec, from old: CoreV1.ServiceSpec) -> [FieldError] {
         guard spec.type != "ExternalName", old.type != "ExternalName", !(spec.isHeadless && old.isHeadless) else {
             return []
@@ -91,7 +93,7 @@ enum ServiceAddressRules {
             return [.invalid(field.path.index(0), shown, "primary \(field.one) can not be unset")]
         }
         var errors: [FieldError] = []
-        // Where the numbers differ, only the first is in both.
+        // If the lists differ in length, only their first elements are compared.
         let count = new.count == old.count ? new.count : min(1, old.count)
         for index in 0..<count where new[index] != old[index] {
             errors.append(.invalid(field.path.index(index), shown, "may not change once set"))
@@ -106,6 +108,6 @@ enum ServiceAddressRules {
 }
 
 extension CoreV1.ServiceSpec {
-    /// The errors in `clusterIPs`, `ipFamilies` and `ipFamilyPolicy`, with which no address is allocated.
+    /// The errors in `clusterIPs`, `ipFamilies` and `ipFamilyPolicy`. No address is allocated if there are any.
     package var addressErrors: [FieldError] { ServiceAddressRules.errors(self, "spec") }
 }

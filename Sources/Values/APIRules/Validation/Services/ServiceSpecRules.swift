@@ -61,7 +61,7 @@ enum ServiceSpecRules {
             FieldError.forbidden(path.child(name), "may not be set for ExternalName services")
         }
         let place = path.child("externalName")
-        // A dot at the end says that the name is complete.
+        // A trailing dot marks a fully qualified name.
         let name = spec.externalName.hasSuffix(".") ? String(spec.externalName.dropLast()) : spec.externalName
         return errors + (name.isEmpty ? [.required(place)] : Check.name(name, at: place, rule: NameRules.dnsSubdomain))
     }
@@ -111,7 +111,7 @@ enum ServiceSpecRules {
 }
 
 extension CoreV1.ServiceSpec {
-    /// The addresses that the service has or is to have: either field may say the first.
+    /// The Service's cluster IPs: `clusterIPs`, or `clusterIP` if only that is set.
     var statedClusterIPs: [String] {
         self.clusterIPs.isEmpty && !self.clusterIP.isEmpty ? [self.clusterIP] : self.clusterIPs
     }

@@ -5,7 +5,7 @@ internal import Wire
 enum StorageDriverRules {
     private static let driverNameBytesMax = 63
     private static let nodeIDBytesMax = 256
-    /// A token must live long enough to be renewed before it ends.
+    /// The allowed token lifetimes. A token must be valid for long enough to be renewed before it expires.
     private static let tokenSeconds: ClosedRange<Int64> = 600...1 << 32
 
     static func register(_ table: inout ValidationRules.Registration) {
@@ -22,7 +22,7 @@ enum StorageDriverRules {
         }
     }
 
-    /// The name by which nodes, volumes and attachments speak of a driver.
+    /// Validates the name of a CSI driver.
     static func nameErrors(_ name: String, _ path: FieldPath) -> [FieldError] {
         var errors = Check.required(name, path)
         if name.utf8.count > Self.driverNameBytesMax { errors.append(.tooLong(path, max: Self.driverNameBytesMax)) }
@@ -80,7 +80,7 @@ enum StorageDriverRules {
         return errors
     }
 
-    /// A driver is taken away and comes anew; it does not change.
+    /// Validates an update of a CSINode: a driver's entry may be removed and added again, but not changed.
     private static func updateErrors(
         _ drivers: [StorageV1.CSINodeDriver],
         _ old: [StorageV1.CSINodeDriver]

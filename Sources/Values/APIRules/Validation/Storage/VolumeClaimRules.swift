@@ -53,7 +53,7 @@ enum VolumeClaimRules {
         return errors + [.required("spec.csi", "has to be specified when using volumeAttributesClassName")]
     }
 
-    /// A driver can be told other attributes, but not to forget them.
+    /// Checks that `volumeAttributesClassName` is not cleared once it is set. It may change to another class.
     private static func attributesClassErrors(_ name: String?, from old: String?) -> [FieldError] {
         guard let old, name != old, (name ?? "").isEmpty else { return [] }
         let detail = "update from non-nil value to \(name == nil ? "nil" : "an empty string") is forbidden"
@@ -67,7 +67,7 @@ enum VolumeClaimRules {
     ) -> [FieldError] {
         var source = volume.spec.persistentVolumeSource
         let before = old.spec.persistentVolumeSource
-        // Who enlarges volumes may be told its secret later.
+        // `controllerExpandSecretRef` may be added after creation.
         if before.csi != nil, before.csi?.controllerExpandSecretRef == nil {
             source.csi?.controllerExpandSecretRef = nil
         }
@@ -164,7 +164,7 @@ enum VolumeClaimRules {
                 + "bound claims\n\(changes.map { "  \($0)" }.joined(separator: "\n"))\n"
             errors.append(.forbidden("spec", detail))
         }
-        // A wish for more that could not be met may be taken back, to what the volume has and a little more.
+        // After a failed expansion the request may be lowered, but it must stay above the volume's capacity.
         if let size = storage?.amount, let wanted = old.spec.resources.requests["storage"]?.amount, size < wanted,
             size <= old.status.capacity["storage"]?.amount ?? .zero
         {

@@ -3,7 +3,7 @@ internal import Wire
 
 /// Validation of CronJobs.
 enum CronJobRules {
-    /// Jobs get eleven characters more.
+    /// The maximum name length. The names of its Jobs are 11 characters longer.
     private static let nameMax = 52
 
     static func register(_ table: inout ValidationRules.Registration) {
@@ -17,7 +17,7 @@ enum CronJobRules {
             return errors
         }
         table.onUpdate(BatchV1.CronJob.self) { job, old in
-            // What was good once stays so.
+            // A time zone that was valid before is not checked again.
             var spec = job.spec
             if spec.timeZone == old.spec.timeZone, !old.spec.schedule.contains("TZ") { spec.timeZone = nil }
             return Self.zoneErrors(spec, mayStandInSchedule: old.spec.schedule.contains("TZ"))
@@ -49,7 +49,7 @@ enum CronJobRules {
         return errors
     }
 
-    /// Schedules named their time zone before there was a field for it.
+    /// Validates the time zone. Older schedules contain it themselves, as they predate the `timeZone` field.
     private static func zoneErrors(_ spec: BatchV1.CronJobSpec, mayStandInSchedule: Bool) -> [FieldError] {
         var errors: [FieldError] = []
         if spec.schedule.contains("TZ") {

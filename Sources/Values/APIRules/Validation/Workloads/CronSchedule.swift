@@ -7,24 +7,24 @@ package struct CronSchedule: Hashable, Sendable {
     package struct Field: Hashable, Sendable {
         /// The numbers at which the schedule runs.
         package fileprivate(set) var values: Set<Int> = []
-        /// The field is `*`. One with steps, like `*/2`, is not.
+        /// True if the field is `*`; false if it has a step, like `*/2`.
         package fileprivate(set) var isAny = false
     }
 
     /// The parsed form of a schedule.
     package enum Rule: Hashable, Sendable {
-        /// So long after the run before.
+        /// Runs at a fixed interval after the previous run.
         case every(seconds: Int64)
-        /// Whenever clock and calendar show this.
+        /// Runs whenever the time and date match these fields.
         case at(minutes: Field, hours: Field, days: Field, months: Field, weekdays: Field)
     }
 
     /// The rule that gives the run times.
     package let rule: Rule
-    /// The time zone in the schedule itself, where it stood before cron jobs had a field for it.
+    /// The time zone in the schedule itself (`TZ=` or `CRON_TZ=`), a form that predates the `timeZone` field.
     package let timeZone: String?
 
-    /// Reads a schedule; nil where it makes no sense.
+    /// Parses a schedule; nil if it is invalid.
     package init?(_ text: String) {
         guard let schedule = try? Self(parsing: text) else { return nil }
         self = schedule
@@ -110,7 +110,7 @@ package struct CronSchedule: Hashable, Sendable {
         return field
     }
 
-    /// `*`, `3`, `1-5`, `*/10`, `1-30/2`, `mon`
+    /// Adds the values of one item of a field, such as `*`, `3`, `1-5`, `*/10`, `1-30/2` or `mon`.
     private static func add(
         _ item: String,
         range: ClosedRange<Int>,

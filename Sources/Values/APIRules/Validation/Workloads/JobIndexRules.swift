@@ -6,7 +6,7 @@ enum JobIndexRules {
     private static let modes = ["NonIndexed", "Indexed"]
     /// The limit on parallelism and failed indexes, so that the status can list them.
     private static let listedMax: Int32 = 100_000
-    /// The same for jobs with more completions than that.
+    /// The stricter limit for Jobs with `backoffLimitPerIndex` and more than `listedMax` completions.
     private static let listedMaxOfLarge: Int32 = 10_000
 
     static func errors(_ spec: BatchV1.JobSpec, _ path: FieldPath) -> [FieldError] {

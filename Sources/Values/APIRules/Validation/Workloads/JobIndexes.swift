@@ -1,7 +1,7 @@
 /// The text that lists indexes of a job's pods: `0,3-5,7`.
 enum JobIndexes {
     /// The number of completion indexes that the text lists.
-    /// - Throws: where they do not ascend, or where a job with so many completions does not have them.
+    /// - Throws: if the indexes are not ascending, or are not all below `completions`.
     static func count(in text: String, completions: Int32) throws(TextProblem) -> Int32 {
         guard !text.isEmpty else { return 0 }
         var last: Int32?

@@ -43,7 +43,7 @@ enum JobRules {
         errors += PodFailurePolicyRules.errors(spec, path.child("podFailurePolicy"))
         errors += SuccessPolicyRules.errors(spec, path.child("successPolicy"))
         if let policy = spec.podReplacementPolicy {
-            // Pods that are still ending cannot be judged by how they ended.
+            // A pod failure policy needs to know how a pod ended, so a terminating pod cannot be replaced yet.
             let policies = spec.podFailurePolicy == nil ? ["Failed", "TerminatingOrFailed"] : ["Failed"]
             if !policies.contains(policy) {
                 errors.append(.notSupported(path.child("podReplacementPolicy"), policy, policies))
@@ -94,7 +94,8 @@ enum JobRules {
         return errors
     }
 
-    /// The template as it must be: while a job has not started, where its pods go may change.
+    /// Returns the old template with the allowed changes: a suspended Job that has not started may change its pods'
+    /// labels, annotations and scheduling constraints.
     private static func template(
         _ template: CoreV1.PodTemplateSpec,
         allowedFor old: BatchV1.Job
@@ -106,7 +107,7 @@ enum JobRules {
         allowed.spec.nodeSelector = template.spec.nodeSelector
         allowed.spec.tolerations = template.spec.tolerations
         allowed.spec.schedulingGates = template.spec.schedulingGates
-        // Of the affinity only that to nodes.
+        // Only the node affinity may change, not the pod affinity.
         var affinity = allowed.spec.affinity ?? CoreV1.Affinity()
         affinity.nodeAffinity = template.spec.affinity?.nodeAffinity
         allowed.spec.affinity = template.spec.affinity == nil && affinity.underlying.isEmpty ? nil : affinity

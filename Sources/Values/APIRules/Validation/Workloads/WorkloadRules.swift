@@ -121,7 +121,7 @@ enum WorkloadRules {
         return [.invalid(path.child("metadata.labels"), .raw(GoSyntax.map(labels)), detail)]
     }
 
-    /// A template whose pods the selector finds, and which run until they are deleted.
+    /// Validates a workload's pod template: the selector must match it, and its pods must run until they are deleted.
     static func templateErrors(
         in template: CoreV1.PodTemplateSpec,
         selector: MetaV1.LabelSelector?,
@@ -129,7 +129,7 @@ enum WorkloadRules {
         at path: FieldPath
     ) -> [FieldError] {
         var errors = Self.mismatchErrors(of: template, selector: selector, path)
-        // The volumes of a stateful set's pods come from its claims too, so its pods are judged when they are made.
+        // A StatefulSet's pods also get volumes from its claim templates, so they are validated on creation.
         errors += kind == "StatefulSet" ? PodRules.metadataErrors(template, path) : PodRules.errors(template, path)
         if template.spec.restartPolicy != "Always" {
             let place = path.child("spec").child("restartPolicy")

@@ -1,8 +1,8 @@
 internal import KubernetesAPI
 internal import Wire
 
-/// Lets a node read what its pods need, and write what is its own; the rest by the rules of the role `system:node`.
-/// What of the written is its own, the admission plugin NodeRestriction sees to.
+/// The Node authorizer: lets a node read what its pods need and write its own objects. Other requests follow the rules
+/// of the role `system:node`. The NodeRestriction admission plugin checks that written objects are the node's own.
 struct NodeAuthorizer: Authorizer {
     private static let reading: Set<String> = ["get", "list", "watch"]
     private static let leaseNamespace = "kube-node-lease"
@@ -78,12 +78,12 @@ struct NodeAuthorizer: Authorizer {
         return try await self.related(to: node, request: request, where: isSuch)
     }
 
-    /// The secrets of a node's pods, and those that their CSI volumes need to be mounted and expanded.
+    /// Allows access to the Secrets of a node's pods, and to those needed to mount and expand their CSI volumes.
     private func decideSecret(_ node: String, _ request: AuthorizationRequest) async throws -> AuthorizationDecision {
         let decision = try await self.readNamed(node: node, request: request) { $0.secrets.contains(request.name) }
         guard decision == Self.unrelated(node) else { return decision }
         for (namespace, name) in self.pods.claims(of: node) {
-            // Anybody may name a volume in a claim; only one that is bound in return counts.
+            // Anybody may name a volume in a PVC, so the volume counts only if it is bound to that PVC.
             guard
                 let claim = try await self.stored.find(
                     CoreV1.PersistentVolumeClaim.self,
@@ -118,7 +118,7 @@ struct NodeAuthorizer: Authorizer {
         return request.subresource.isEmpty ? nil : .noOpinion("cannot get subresource")
     }
 
-    /// Volumes by the claims that are bound to them, attachments by the node they are for.
+    /// Allows a node to get the PVs that its pods' PVCs are bound to, and its own VolumeAttachments.
     private func decideVolume(_ node: String, _ request: AuthorizationRequest) async throws -> AuthorizationDecision {
         if let refusal = Self.refusalOfAllButGet(request) { return refusal }
         if request.resource == "volumeattachments" {
@@ -136,7 +136,7 @@ struct NodeAuthorizer: Authorizer {
         return Self.unrelated(node)
     }
 
-    /// The node of a new ResourceSlice is only in its body: admission looks at it.
+    /// Allows a node its own ResourceSlices. A new slice names its node only in the body, so admission checks that.
     private func decideSlice(_ node: String, _ request: AuthorizationRequest) async throws -> AuthorizationDecision {
         guard request.subresource.isEmpty else { return .noOpinion("cannot authorize ResourceSlice subresources") }
         switch request.verb {
@@ -169,7 +169,7 @@ struct NodeAuthorizer: Authorizer {
         return Self.decideOwn(node: node, request: request, one: "a node lease", kind: "node lease")
     }
 
-    /// Objects that bear the node's name. The name of a new one is only in its body: admission looks at it.
+    /// Allows a node the objects named after it. A new object's name is only in the body, so admission checks that.
     private static func decideOwn(
         node: String,
         request: AuthorizationRequest,

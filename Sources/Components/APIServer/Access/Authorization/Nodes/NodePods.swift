@@ -16,7 +16,7 @@ final class NodePods: Sendable {
         var configMaps: Set<String>
         var claims: Set<String>
         var resourceClaims: [String]
-        /// The store's revision that it is of.
+        /// The store revision at which the pod was read.
         var revision: Int64
 
         /// Nil for pods that no node runs yet.

@@ -20,7 +20,7 @@ struct RoleAuthorizer: Authorizer {
         self.roleBindings = ObjectMirror(roleBindings, watchCaches)
     }
 
-    /// Keeps up with the roles and bindings until the task is cancelled.
+    /// Follows the roles and bindings until the task is cancelled.
     func run() async {
         await withDiscardingTaskGroup { group in
             group.addTask { await self.clusterRoles.run() }
@@ -117,7 +117,7 @@ struct RoleAuthorizer: Authorizer {
         return isThere ? self.rules(of: reference, namespace) : nil
     }
 
-    /// The rules of a role; of an aggregate also those of the roles that it collects.
+    /// Returns the rules of a role, including those that an aggregated ClusterRole collects.
     private func rules(of reference: RBACV1.RoleRef, _ namespace: String) -> [RBACV1.PolicyRule] {
         if reference.kind == "Role" { return self.roles.find(namespace: namespace, name: reference.name)?.rules ?? [] }
         guard let role = self.clusterRoles.find(name: reference.name) else { return [] }

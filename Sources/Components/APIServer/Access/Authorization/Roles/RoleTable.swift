@@ -170,7 +170,7 @@ extension RoleTable {
         case storage = "storage.k8s.io"
     }
 
-    /// The policy rules of one role. `RoleTableTests` holds the resources that they name against the registry.
+    /// The policy rules of one role. `RoleTableTests` checks the resources that they name against the registry.
     struct Rules {
         private(set) var all: [RBACV1.PolicyRule] = []
 

@@ -39,12 +39,13 @@ enum RuleMatching {
         return askedBytes <= Self.askedBytesMax && askedBytes.times(ownedEntries) <= Self.comparedBytesMax
     }
 
-    /// Rules of one group, resource, name and verb each, or of one path and verb each, that `owned` does not cover.
+    /// Splits `asked` into rules of one group, resource, name and verb (or one path and verb), and returns those that
+    /// `owned` does not cover.
     static func uncovered(_ asked: [RBACV1.PolicyRule], by owned: [RBACV1.PolicyRule]) -> [RBACV1.PolicyRule] {
         asked.flatMap(Self.split).filter { part in !owned.contains { Self.covers($0, part) } }
     }
 
-    /// As error messages show rules: those of one resource together, sorted.
+    /// Formats rules for error messages: sorted, with the verbs of the same resource merged.
     static func describe(_ rules: [RBACV1.PolicyRule]) -> [String] {
         var merged: [RBACV1.PolicyRule] = []
         var places: [[[String]]: Int] = [:]

@@ -3,12 +3,12 @@ internal import Wire
 
 /// A data key in the clear.
 ///
-/// Of a seed each value has a key of its own (HKDF-SHA-256, expanded only), whose random info lies before the value:
+/// With a seed, each value gets its own key (HKDF-SHA-256, expand only), from random info stored before the value:
 ///
 ///     seed   info (32) | nonce (12) | ciphertext | tag (16)
 ///     key    nonce (12) | ciphertext | tag (16)
 ///
-/// The store's key is authenticated with either.
+/// In both forms the value's storage key is authenticated as additional data.
 struct EnvelopeKey: Sendable {
     private static let infoBytes = 32
     private static let seedBytes = 32
@@ -16,7 +16,7 @@ struct EnvelopeKey: Sendable {
     private let kind: KMSV2.EncryptedDEKSourceType
     private let key: SymmetricKey
 
-    /// - Throws: an `EncryptionError` when a plugin has made something of another length of it.
+    /// - Throws: an `EncryptionError` if the key that the plugin returned has an invalid length.
     init(_ kind: KMSV2.EncryptedDEKSourceType, _ bytes: [UInt8]) throws {
         switch kind {
         case .hkdfSha256XnonceAesGcmSeed:
@@ -35,7 +35,7 @@ struct EnvelopeKey: Sendable {
     /// Generates a new random seed.
     static func makeSeed() -> [UInt8] { SymmetricKey(size: .bits256).withUnsafeBytes { Array($0) } }
 
-    /// - Precondition: the key is a seed: a plain one may wear out.
+    /// - Precondition: the key is a seed, because a plain key may be used only a limited number of times.
     func seal(_ plain: [UInt8], context: [UInt8]) throws -> [UInt8] {
         precondition(self.kind == .hkdfSha256XnonceAesGcmSeed, "values are sealed under seeds")
         let info = Self.makeSeed()

@@ -1,7 +1,7 @@
 internal import KubernetesAPI
 internal import Wire
 
-/// A data key as a plugin has encrypted it, with all that it takes to decrypt it.
+/// A data key encrypted by a KMS plugin, with everything needed to decrypt it.
 struct EnvelopeSource: Hashable, Sendable {
     private static let sizeBytesMax = 1 << 10
     private static let annotationsBytesMax = 32 << 10

@@ -1,4 +1,4 @@
-/// The health of the plugins, as `kms-providers` among the server's checks tells it.
+/// The `kms-providers` health check.
 enum KMSHealth {
     static let name = "kms-providers"
 
@@ -11,7 +11,7 @@ enum KMSHealth {
         return Self.aggregate(problems)
     }
 
-    /// Several problems in one text, as Go's lists of errors show them.
+    /// Joins several problems into one text, as Go formats a list of errors.
     static func aggregate(_ problems: [String]) -> String? {
         problems.count > 1 ? "[\(problems.joined(separator: ", "))]" : problems.first
     }

@@ -62,7 +62,7 @@ final class KMSPlugin: Sendable {
 
     func shutdown() async { await self.http.shutdown() }
 
-    /// A plugin that is not there yet, or anew, is waited for as long as its answer may take.
+    /// Calls the plugin. If it is not up yet or is restarting, the call is retried until the timeout.
     private func call<Request, Response>(
         _ method: RPCMethod<Request, Response>,
         _ request: Request

@@ -48,7 +48,7 @@ extension KMSPlugin.Settings {
             let problem = "unsupported apiVersion apiVersion for KMS provider, only v1 and v2 are supported"
             throw invalid("apiVersion", value: other, problem: problem)
         }
-        // Two more slashes begin an authority, which is empty.
+        // Two more slashes begin the URL's authority component, which is empty.
         let path = endpoint.dropFirst("unix:".count)
         self.init(
             name: name,

@@ -14,7 +14,7 @@ extension KMSProvider {
     /// Maximum time to keep encrypting values without a response from the plugin.
     private static let writeMax = Duration.seconds(180)
 
-    /// Asks the plugin how it is if that was not done for long.
+    /// Checks the plugin's health if a probe is due, and logs a failure.
     func probe() async {
         let now = self.clock.steady()
         let isDue = self.state.withLock { state in
@@ -77,7 +77,7 @@ extension KMSProvider {
         return "\(start) \(first), got \(version)"
     }
 
-    /// Lets the seed live on while the plugin's key is the one that it was made under; else takes another one.
+    /// Extends the seed's lifetime if the plugin's key ID is unchanged; otherwise generates a new seed.
     private func rotate(to keyID: String, _ now: Instant) async -> String? {
         let expiration = now + Self.writeMax
         let old = self.state.withLock { state in

@@ -4,18 +4,18 @@ internal import Logging
 internal import Synchronization
 internal import Wire
 
-/// Keeps values under data keys that a plugin encrypts, in the format of kube-apiserver:
+/// Encrypts values with data keys that a KMS plugin encrypts, in the format of kube-apiserver:
 ///
 ///     k8s:enc:kms:v2:<name>: | EncryptedObject
 ///
-/// The plugin is asked for one seed at the start, and for another when it says that its key has changed; and once for
-/// each data key that lies in the store and is not known yet. All else goes on without it. State: `Mutex`.
+/// The plugin encrypts one seed at startup, and another whenever it reports a new key. It decrypts each unknown data
+/// key in the store once. Everything else works without the plugin. State: `Mutex`.
 final class KMSProvider: ValueSealer {
-    /// The seed that values are sealed under now. Moments are the steady clock's, here and below.
+    /// The seed that new values are encrypted with. Times here and below are on the monotonic clock.
     struct Current {
         var key: EnvelopeKey
         var source: EnvelopeSource
-        /// Until when it may be used without a word from the plugin.
+        /// The time until which the seed may be used without a response from the plugin.
         var expiration: Instant
     }
 
@@ -27,7 +27,7 @@ final class KMSProvider: ValueSealer {
     struct State {
         var current: Current?
         var known: [EnvelopeSource: Known] = [:]
-        /// Of the plugin's interface, as it first said.
+        /// The KMS API version that the plugin first reported.
         var version = ""
         var checkedAt: Instant?
         var failure: String?
@@ -41,7 +41,7 @@ final class KMSProvider: ValueSealer {
     let clock: any WallClock
     let makeUID: @Sendable () -> String
     let logger: Logger
-    /// Told when values are sealed under another key from now on.
+    /// Called when new values begin to be encrypted with another key.
     let didRotate: @Sendable () -> Void
     let state = Mutex(State())
     let checking = SharedCall<String?>()
@@ -124,7 +124,7 @@ final class KMSProvider: ValueSealer {
         try KMSV2.EncryptedObject(protobuf: Array(value.dropFirst(self.prefix.count)))
     }
 
-    /// As in Kubernetes nothing is read either until the plugin has once been there.
+    /// Returns the current seed. As in Kubernetes, reads also fail until the plugin has responded once.
     private func current() throws -> Current {
         guard let current = self.state.withLock({ $0.current }) else {
             throw EncryptionError("got unexpected nil transformer")
@@ -148,7 +148,7 @@ final class KMSProvider: ValueSealer {
         }
     }
 
-    /// A moment of the steady clock as the machine's clock shows it.
+    /// Formats a time on the monotonic clock as wall clock time.
     func text(_ moment: Instant) -> String {
         TimeText.encode(seconds: (self.clock.now() + (moment - self.clock.steady())).secondsSinceEpoch)
     }
