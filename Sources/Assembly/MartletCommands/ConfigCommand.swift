@@ -67,7 +67,8 @@ struct ConfigCommand: AsyncParsableCommand {
             abstract: "Forget saved settings, so that the next start takes them from the file or has their defaults."
         )
 
-        @Argument(help: "Keys, sections, or flags without their dashes.") var keys: [String]
+        @Argument(help: "Keys, sections, or flags without their dashes; `config` is the path of the file.")
+        var keys: [String]
         @OptionGroup var node: InstalledNode
 
         func run() async throws { try NodeSettings(dataDirectory: self.node.dataDir).unset(self.keys) }

@@ -20,10 +20,14 @@ struct StopCommand: AsyncParsableCommand {
     var all = false
 
     func run() async throws {
-        let options = try (try? InstalledNode.options(in: self.cluster.dataDir)) ?? self.cluster.options()
+        let own = try (try? InstalledNode.options(in: self.cluster.dataDir)) ?? self.cluster.options()
+        // The file may already name the directory to which the data are about to be moved.
+        let isFromFile = own.dataDirectory == SettingsFile.dataDirectory
+        let options = (isFromFile ? InstalledNode.options(withState: own.stateDirectory) : nil) ?? own
         try HostRequirements.check()
         let plan = try ResetPlan(options)
         let console = Console()
+        if plan.isEmpty, isFromFile { try SettingsFile.checkDefault() }
         guard !plan.isEmpty else { return console.line("There is no cluster in \(options.dataDirectory).") }
         let teardown = ClusterTeardown(options: options, plan: plan, console: console, logger: self.logging.logger())
         try await teardown.stop(includingPods: self.all)

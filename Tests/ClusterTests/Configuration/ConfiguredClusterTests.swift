@@ -34,7 +34,11 @@ struct ConfiguredClusterTests {
                 "unset": """
                 Forgot kubelet.maxPods. That takes effect at the next start.
                   maxPods: 50  # /config.yaml.d/pods.yaml
+                No flag has set that: node.labels comes from the configuration file, so remove it there.
+                  --kubelet-arg=max-pods is 60, not 50
                 """,
+                "upgrade": "nothing was changed",
+                "moved": "Error: the node's data are in /data, and there are none in /other",
                 "invalid": """
                 Error: the cluster on this machine was made with --service-cidr 10.96.0.0/12
                 --service-cidr is networking.serviceCIDRs in /new.yaml.
@@ -53,6 +57,7 @@ struct ConfiguredClusterTests {
             output,
             [
                 "stored": "/registry/configmaps/default/kept", "no network": "False", "backup": "saved",
+                "replaced": "noticed",
                 "without": "has its objects in an external etcd", "another": "holds another cluster",
                 "reset": "The cluster's objects stay in the etcd at https://192.0.2.1:31379.",
                 "restored": """
@@ -70,6 +75,7 @@ struct ConfiguredClusterTests {
         )
         let state = "a 200 slow\na 200 slow\ntrue\ntrue\noidc:ada\noidc:ada"
         KubectlScript.compare(output, ["first": state, "reboot": state, "failures": "configmap/kept", "leave": "1"])
+        #expect(output["forgotten"] == "a cluster of --nodes 2")
     }
 
     @Test(.isolatedMachine) func containerdRunsThePodsUntilTheReset() throws {

@@ -102,6 +102,7 @@ struct SettingTests {
             "node: {name: b, labels: null}"
         )
         #expect(flags == ["--node-name": "b", "--store-port": "1"])
+        #expect(try Self.flags("store: {port: 1, etcd: {caFile: /a}}", "store: {etcd: null}") == ["--store-port": "1"])
     }
 
     @Test(arguments: [
@@ -136,6 +137,7 @@ struct SettingTests {
                 "--network-backend": "wireguard",
             ]
         )
+        #expect(try Self.given("--node-labels a=1 --node-labels b=2") == ["--node-labels": "a=1,b=2"])
         let error = #expect(throws: BootstrapError.self) { try Self.given("--kubelet-arg maxpods=9") }
         #expect(error?.message.hasSuffix("the nearest known one is max-pods") == true)
     }
@@ -165,6 +167,9 @@ struct SettingTests {
         ("--container-runtime-endpoint /a --oci-runtime crun", "are for the built-in runtime"),
         ("--kubelet-arg max-pods=-1", "must not be negative"), ("--node-taints a:Never", "must end in one of"),
         ("--kube-apiserver-arg authorization-mode=RBAC", "must include Node and RBAC"),
+        ("--kube-apiserver-arg max-requests-inflight=\(Int.max)", "is too large"),
+        ("--pod-cidr 10.96.0.0/16", "overlaps --service-cidr"), ("--nodes-cidr 10.1.0.0/24", "needs --nodes"),
+        ("--kubelet-arg cpu-manager-policy=static", "needs reserved CPUs"),
         ("--kube-apiserver-arg oidc-client-id=a", "--oidc-issuer-url is missing"),
         ("--kube-controller-manager-arg node-monitor-period=soon", "must be a duration"),
     ])
@@ -174,6 +179,19 @@ struct SettingTests {
                 .checkComponents()
         }
         #expect(error?.message.contains(message) == true, "\(String(describing: error))")
+    }
+
+    @Test func anEndpointThatWasNeverSetFollowsThePort() throws {
+        let directory = FileManager.default.temporaryDirectory.appending(path: "settings-\(UUID().uuidString)").path
+        try FileManager.default.createDirectory(atPath: directory, withIntermediateDirectories: true)
+        defer { try? FileManager.default.removeItem(atPath: directory) }
+        for (saved, expected) in [("192.0.2.1:6443", "192.0.2.1:7443"), ("api.example:6443", "api.example:6443")] {
+            try SavedFlags(dataDirectory: directory).write([
+                "--node-ip": "192.0.2.1", "--control-plane-endpoint": saved,
+            ])
+            let arguments = ["--data-dir", directory, "--state-dir", "/nonexistent", "--secure-port", "7443"]
+            #expect(try ClusterConfiguration(arguments: arguments).options().endpoint?.description == expected)
+        }
     }
 
     @Test func changedMarksReplaceTheFormerOnesAndLeaveOthers() throws {

@@ -74,12 +74,13 @@ package struct NodeRestore {
         configuration.flags["--role"] = configuration.flags["--nodes"] == nil ? NodeRole.controlPlane.rawValue : nil
         let own = try configuration.options()
         guard let external = own.externalStore else { return own }
-        throw BootstrapError(
+        let error = BootstrapError(
             .badOption,
             "Martlet cannot restore \(external.name). The file store.db in the backup is a snapshot for "
                 + "`etcdutl snapshot restore`. Without --etcd-servers, in another --data-dir, the backup goes into "
                 + "the built-in store"
         )
+        throw configuration.explaining(error)
     }
 
     /// The options of the node on this machine. Without one, the machine is checked and its directories are claimed.

@@ -46,6 +46,10 @@ package struct ClusterConfiguration: Sendable {
         self.savedRole = NodeRole(flags: before)
         (self.commandLine, self.saved) = (given, saved)
         before["--worker"] = nil
+        // An endpoint that was derived from the node's address and port follows when those change.
+        if self.savedRole == .controlPlane, before["--control-plane-endpoint"] == Self.derivedEndpoint(before) {
+            before["--control-plane-endpoint"] = nil
+        }
         let role = self.savedRole
         (self.flags, self.changed) = Self.merge(
             saved: before,
@@ -59,10 +63,20 @@ package struct ClusterConfiguration: Sendable {
         self.changed.remove("--role")
     }
 
+    /// The endpoint that a control plane with these flags has if none is set.
+    private static func derivedEndpoint(_ flags: [String: String]) -> String? {
+        let host = flags["--control-plane-vip"] ?? flags["--node-ip"]?.split(separator: ",").first.map(String.init)
+        return host.map { "\($0.asURLHost):\(flags["--secure-port"] ?? "6443")" }
+    }
+
     /// True if a node of this role must not fall back on the flag's default.
     static func isNeeded(_ flag: String, in role: NodeRole) -> Bool {
-        // A worker follows its address when that changes.
-        role != .single && Self.identity.contains(flag) && (flag != "--node-ip" || role == .controlPlane)
+        switch flag {
+        // A worker follows its address when that changes, and a control plane can derive its endpoint.
+        case "--node-ip": role == .controlPlane
+        case "--control-plane-endpoint": role == .worker
+        default: role != .single && Self.identity.contains(flag)
+        }
     }
 
     /// The rule. Pure.
@@ -144,7 +158,9 @@ package struct ClusterConfiguration: Sendable {
         let words = Set(
             error.message.split { " :,()<>`".contains($0) }.map { ClusterFlags.aliases[String($0)] ?? "\($0)" }
         )
-        for setting in Setting.all where words.contains(setting.ownFlag) && self.flags[setting.flag] != nil {
+        for setting in Setting.all where words.contains(setting.ownFlag) {
+            if error.message == "\(setting.ownFlag) is missing" { error.message += "\nIts key is \(setting.path)." }
+            guard self.flags[setting.flag] != nil else { continue }
             guard self.commandLine.flags[setting.flag] == nil, setting.flag != "--data-dir" else { continue }
             let origin = self.fileOrigin(of: setting.flag).map { "is \(setting.path) in \($0)" }
             let saved = "is saved from an earlier start; `martlet config unset \(setting.path)` forgets it"
@@ -158,7 +174,7 @@ package struct ClusterConfiguration: Sendable {
         self.file.flags[flag] == self.flags[flag] ? self.file.origins[flag] : nil
     }
 
-    /// One sentence for each thing in a configuration file that has no effect.
+    /// One sentence for each key of the configuration file that has no effect, or has been removed.
     var remarks: [String] {
         guard self.filePath != nil else {
             let files = (try? SettingsFile.files(at: SettingsFile.defaultPath)) ?? []
@@ -167,14 +183,20 @@ package struct ClusterConfiguration: Sendable {
         let settings = Setting.all.filter { self.file.flags[$0.flag]?.isEmpty == false && $0.flag != "--role" }
         let unused = settings.filter { self.flags[$0.flag] == nil }.map(\.path)
         let overridden = settings.compactMap { setting -> String? in
-            guard let value = self.flags[setting.flag], value != self.file.flags[setting.flag],
-                self.commandLine.flags[setting.flag] == nil
-            else { return nil }
+            guard let value = self.flags[setting.flag], value != self.file.flags[setting.flag] else { return nil }
             let file = self.file.origins[setting.flag] ?? ""
+            guard self.commandLine.flags[setting.flag] == nil else {
+                return "The flag \(setting.ownFlag) overrides \(setting.path) in \(file)."
+            }
             return "\(setting.path) is \(value) from an earlier command, not what \(file) says; "
                 + "`martlet config unset \(setting.path)` goes back to that."
         }
-        return overridden + (unused.isEmpty ? [] : ["Only control planes use \(unused.joined(separator: ", "))."])
+        let saved = self.saved.flags
+        let removed = Setting.all.filter { saved[$0.flag] != nil && self.flags[$0.flag] == nil }.filter {
+            self.changed.contains($0.flag) && !self.isAsked($0.flag)
+        }
+        return overridden + removed.map { "\($0.path) is no longer in the configuration file, and has its default." }
+            + (unused.isEmpty ? [] : ["Only control planes use \(unused.joined(separator: ", "))."])
     }
 
     /// Runs the preflight checks, and takes the node's directories.

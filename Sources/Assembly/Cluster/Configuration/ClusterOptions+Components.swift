@@ -4,7 +4,9 @@ internal import Controllers
 internal import Core
 internal import Identity
 internal import Kubelet
+internal import KubernetesAPI
 internal import KubernetesClient
+internal import Linux
 internal import Scheduler
 internal import Transport
 
@@ -95,14 +97,23 @@ extension ClusterOptions {
 
     /// Throws for the first setting of a component that is wrong, or names a file that cannot be used.
     func checkComponents() throws {
-        _ = try self.kubeletConfiguration()
+        let kubelet = try self.kubeletConfiguration()
+        if kubelet.givesOutCPUs, kubelet.reservedCPUs == nil,
+            kubelet.systemReserved["cpu"] ?? kubelet.kubeReserved["cpu"] == nil
+        {
+            let remedy = "set kubelet.reservedSystemCPUs, or cpu in kubelet.systemReserved"
+            throw BootstrapError(.badOption, "--cpu-manager-policy static needs reserved CPUs: \(remedy)")
+        }
+        if let path = self.foreignShimPath, !Files.exists(path) {
+            throw BootstrapError(.file, "--runtime-shim \(path) does not exist")
+        }
         guard !self.isWorker else { return }
         _ = try SchedulerSettings(self)
         _ = try self.nodeLifecycle()
         let unused = RenewableCertificate(chainPEM: "", privateKeyPEM: "")
         var server = APIServer.Configuration(tls: TLSServerConfiguration(certificate: unused))
         try self.apply(to: &server)
-        if let path = self.userEncryptionPath { _ = try RequiredFile.read(path, flag: "--encryption-provider-config") }
+        if let path = self.userEncryptionPath { _ = try EncryptionKeys.names(in: path) }
         try self.externalStore?.checkFiles()
     }
 }

@@ -30,6 +30,8 @@ package struct KubeadmConfiguration: Equatable {
     private(set) var ignored: [String] = []
     /// One line for each field that cannot be honoured, and may concern storage or security.
     private(set) var refused: [String] = []
+    /// True if the file asks to join as a control plane.
+    private(set) var joinsControlPlane = false
     private let command: Command
 
     /// - Parameter directory: the base of relative paths.
@@ -47,6 +49,7 @@ package struct KubeadmConfiguration: Equatable {
                 self.ignored.append(kind)
                 continue
             }
+            if kind == "JoinConfiguration", document["controlPlane"]?.object != nil { self.joinsControlPlane = true }
             guard kind != "KubeletConfiguration" else {
                 try self.readKubelet(document, directory: directory)
                 continue
@@ -73,9 +76,12 @@ package struct KubeadmConfiguration: Equatable {
         }
         let field = String(path.drop { $0 != "." }.dropFirst())
         guard let (prefix, component) = Self.extraArguments.first(where: { field.hasPrefix($0.key) }) else {
-            let isOfProxy = path.hasPrefix("KubeProxyConfiguration.")
+            let isOfProxy = path.hasPrefix("KubeProxyConfiguration.") && field != "nodePortAddresses"
+            // Only the first token is made, and always with kubeadm's usual rights.
+            let isOfToken = field.hasPrefix("bootstrapTokens[") && !field.hasPrefix("bootstrapTokens[0]")
             let isHarmless =
                 Self.harmless.contains { field.hasPrefix($0) } || Self.defaults[field] == value || isOfProxy
+                || isOfToken
                 || field.hasPrefix("scheduler.extraArgs.") && !Self.isSensitive(field)
             return self.leaveOut(path, isHarmless: isHarmless)
         }
@@ -147,7 +153,7 @@ package struct KubeadmConfiguration: Equatable {
         let words = [
             "tls", "cert", "auth", "token", "key", "ca-file", "sign", "credential", "sysctl", "protect", "debug",
             "readonly", "read-only", "handler", "query", "seccomp", "kubeconfig", "config", "root", "-dir", "storage",
-            "controllers", "manifest", "staticpod",
+            "controllers", "manifest", "staticpod", "detach",
         ]
         return words.contains(where: name.lowercased().contains)
     }
@@ -160,7 +166,8 @@ package struct KubeadmConfiguration: Equatable {
     /// The beginnings of kubeadm's fields that concern its own images, pods and waiting times.
     private static let harmless = [
         "kubernetesVersion", "imageRepository", "clusterName", "timeouts.", "dns.image", "etcd.local.image",
-        "apiServer.timeoutForControlPlane", "nodeRegistration.imagePull", "bootstrapTokens[", "discovery.timeout",
+        "apiServer.timeoutForControlPlane", "nodeRegistration.imagePull", "bootstrapTokens[0].description",
+        "discovery.timeout",
         "discovery.tlsBootstrapToken", "discovery.bootstrapToken.unsafeSkipCAVerification",
     ]
 
@@ -168,7 +175,8 @@ package struct KubeadmConfiguration: Equatable {
     private static let defaults = [
         "certificatesDir": "/etc/kubernetes/pki", "caCertPath": "/etc/kubernetes/pki/ca.crt",
         "etcd.local.dataDir": "/var/lib/etcd", "encryptionAlgorithm": "RSA-2048",
-        "caCertificateValidityPeriod": "87600h0m0s",
+        "caCertificateValidityPeriod": "87600h0m0s", "bootstrapTokens[0].usages": "signing,authentication",
+        "bootstrapTokens[0].groups": "system:bootstrappers:kubeadm:default-node-token",
     ]
 
     private static let addons: [String: InitPhase] = [
@@ -243,7 +251,7 @@ package struct KubeadmFlags: ParsableArguments {
         while let index = given.firstIndex(of: "--config") { given.removeSubrange(index...index + 1) }
         var flags = file.flags
         var more = [flags.removeValue(forKey: KubeadmConfiguration.joinEndpoint)].compactMap(\.self)
-        if command == .join, flags["--certificate-key"] != nil { more.append("--control-plane") }
+        if file.joinsControlPlane { more.append("--control-plane") }
         return more + SavedFlags.arguments(flags) + given.filter { !$0.hasPrefix("--config=") }
     }
 

@@ -12,9 +12,9 @@ package struct NodeSettings {
     private func configuration(file: String? = nil) throws -> ClusterConfiguration {
         // To other users the saved settings would seem not to exist.
         if Files.exists(self.dataDirectory) { try HostRequirements.check() }
-        var configuration = try ClusterConfiguration(
-            arguments: ["--data-dir", self.dataDirectory] + (file.map { ["--config", $0] } ?? [])
-        )
+        // Unless the user has named a directory, the file does.
+        let directory = self.dataDirectory == SettingsFile.dataDirectory ? [] : ["--data-dir", self.dataDirectory]
+        var configuration = try ClusterConfiguration(arguments: directory + (file.map { ["--config", $0] } ?? []))
         let declared = configuration.file.flags["--role"].flatMap(NodeRole.init(rawValue:))
         try configuration.assume(configuration.savedRole == .single ? declared ?? .single : configuration.savedRole)
         return configuration
@@ -64,10 +64,17 @@ package struct NodeSettings {
         do {
             try options.checkComponents()
             try options.checkFitsExistingCluster()
+            try options.checkCanRestart()
+            try LocalCluster(options)?.checkFitsWhatIsThere(changed: configuration.changed)
+            let problems = Preflight(options: options).settingProblems
+            guard problems.isEmpty else { throw BootstrapError(.badOption, problems.joined(separator: "\n")) }
         } catch {
             throw configuration.explaining(error)
         }
         for remark in configuration.remarks { Console().line("Note: \(remark)") }
+        if options.role != configuration.savedRole {
+            Console().line("Note: `martlet up` refuses to start until \(options.role.command) has set this machine up.")
+        }
         let files = try configuration.filePath.map(SettingsFile.files) ?? []
         Console().line("The settings are valid (\(files.isEmpty ? "no file" : files.joined(separator: ", "))).")
     }
@@ -77,18 +84,27 @@ package struct NodeSettings {
     package func unset(_ keys: [String]) throws {
         try HostRequirements.check()
         let saved = SavedFlags(dataDirectory: self.dataDirectory)
-        var flags = saved.flagsOrThoseOfLastStart
+        var (flags, applied) = (saved.flagsOrThoseOfLastStart, saved.appliedFile)
         let reference = try SettingsReference()
-        let named = try keys.flatMap(reference.entries).map(\.setting).filter { flags[$0.flag] != nil }
-        guard !named.isEmpty else { return Console().line("Nothing of that is saved in \(self.dataDirectory).") }
-        for setting in named {
+        let named = try keys.filter { $0 != "config" }.flatMap(reference.entries).map(\.setting)
+            .filter { flags[$0.flag] != nil && !["--role", "--data-dir"].contains($0.flag) }
+        let fromFile = named.filter { flags[$0.flag] == applied[$0.flag] }
+        var forgotten = keys.contains("config") && applied.removeValue(forKey: "--config") != nil ? ["--config"] : []
+        for setting in named where !fromFile.contains(where: { $0.flag == setting.flag }) {
             guard !ClusterConfiguration.isNeeded(setting.flag, in: NodeRole(flags: flags)) else {
                 throw BootstrapError(.badOption, "the node cannot do without \(setting.path); nothing was changed")
             }
-            flags[setting.flag] = nil
+            // No file has this value, so that the next start counts the setting as changed.
+            (flags[setting.flag], applied[setting.flag]) = (nil, "(unset)")
+            forgotten.append(setting.path)
+        }
+        guard !forgotten.isEmpty else {
+            let reason = fromFile.first.map { ": \($0.path) comes from the configuration file, so remove it there" }
+            return Console().line("No flag has set that\(reason ?? "").")
         }
         flags["--data-dir"] = self.dataDirectory
         try saved.write(flags)
-        Console().line("Forgot \(named.map(\.path).joined(separator: ", ")). That takes effect at the next start.")
+        try saved.write(appliedFile: applied)
+        Console().line("Forgot \(forgotten.joined(separator: ", ")). That takes effect at the next start.")
     }
 }

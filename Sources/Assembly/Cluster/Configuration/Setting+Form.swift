@@ -35,7 +35,7 @@ extension Setting {
 
 extension Setting.Form {
     /// True if a flag that is given twice adds to its first value instead of replacing it.
-    var accumulates: Bool { [.features, .set, .repeated].contains(self) }
+    var accumulates: Bool { [.features, .set, .repeated, .pairs("="), .taints].contains(self) }
 
     /// The form in words, for messages and documentation.
     var summary: String {
@@ -60,7 +60,10 @@ extension Setting.Form {
     func text(of value: JSONValue, at path: String) throws(BootstrapError) -> String? {
         guard value != .null else { return nil }
         guard let text = self.text(of: value, name: path.split(separator: ".").last ?? "") else {
-            throw BootstrapError(.badOption, "\(path) must be \(self.summary), not \(value.text.prefix(200))")
+            let hasTexts =
+                self.schema["type"] == "object" && self != .features || self.schema["items"]?["type"] == "string"
+            let hint = hasTexts ? "; quote values such as true, and use no commas in them" : ""
+            throw BootstrapError(.badOption, "\(path) must be \(self.summary), not \(value.text.prefix(200))\(hint)")
         }
         switch self {
         case .count: return text == "0" ? nil : text

@@ -159,7 +159,7 @@ extension Setting {
         + Self.section(
             .allControlPlanes,
             [
-                ("apiServer.extraSANs", "apiserver-cert-extra-sans", .list),
+                ("apiServer.extraSANs", "apiserver-cert-extra-sans", .set),
                 ("apiServer.admission.enable", "enable-admission-plugins", .set),
                 ("apiServer.admission.disable", "disable-admission-plugins", .set),
                 ("apiServer.admission.configFile", "admission-control-config-file", .path),

@@ -72,7 +72,10 @@ struct Setting: Sendable {
             Array(candidate.lowercased().utf8).difference(from: wanted).count
         }
         let nearest = candidates.map { (distance($0), $0) }.min { $0 < $1 }
-        return nearest.map { "; the nearest known one is \($0.1)" } ?? ""
+        // A guess that shares little with the last part of the word would mislead.
+        let last = wanted.reversed().prefix { $0 != UInt8(ascii: ".") }.count
+        guard let nearest, nearest.0 <= max(4, last / 2) else { return "; `martlet config explain` lists all" }
+        return "; the nearest known one is \(nearest.1)"
     }
 }
 

@@ -28,7 +28,8 @@ package struct SettingsFile: Sendable {
     /// Reads the files. Only the one at the default path may be missing.
     init(path: String) throws {
         guard path == Self.defaultPath || Files.exists(path) else {
-            throw BootstrapError(.file, "the configuration file \(path) does not exist: --config names another")
+            let remedy = "name another, or forget a saved one with `martlet config unset config`"
+            throw BootstrapError(.file, "the configuration file \(path) does not exist: \(remedy)")
         }
         for file in try Self.files(at: path) {
             do {
@@ -43,16 +44,20 @@ package struct SettingsFile: Sendable {
     static func files(at path: String) throws -> [String] {
         let names = Files.exists("\(path).d") ? try Files.names(in: "\(path).d").sorted() : []
         let added = names.filter { ($0.hasSuffix(".yaml") || $0.hasSuffix(".yml")) && !$0.hasPrefix(".") }
-        return (Files.exists(path) ? [path] : []) + added.map { "\(path).d/\($0)" }
+        // A link that leads nowhere is an error, and not a wish for the defaults.
+        return (Files.kind(of: path) == nil ? [] : [path]) + added.map { "\(path).d/\($0)" }
     }
 
     /// The value of a key that names a directory. A mistake elsewhere in the files must not keep a node from being
     /// found and stopped.
     static func directory(_ key: String, in path: String) -> String? {
         ((try? Self.files(at: path)) ?? []).reversed().lazy.compactMap { file in
-            (try? YAMLReader.value(Files.read(file, upTo: Self.bytesMax)))?[key]?.string
+            (try? YAMLReader.documents(Files.read(file, upTo: Self.bytesMax)))?.compactMap { $0[key]?.string }.first
         }.first
     }
+
+    /// Throws if the default file cannot be read. It may say where the cluster is that a command has not found.
+    package static func checkDefault() throws { _ = try SettingsFile(path: Self.defaultPath) }
 
     /// Adds the settings of one file.
     mutating func add(_ yaml: [UInt8], from file: String) throws {
@@ -70,10 +75,11 @@ package struct SettingsFile: Sendable {
         (object["apiVersion"], object["kind"]) = (nil, nil)
         var reader = Reader(directory: Files.parent(file))
         for member in object.members { try reader.read(member.value, at: member.key) }
-        if let path = reader.unknown.first?.path {
-            let hint = Setting.hint(path, among: Array(Reader.sections) + Setting.all.map(\.path))
-            throw BootstrapError(.badOption, "\(path) is not a key that Martlet supports\(hint)")
+        let known = Array(Reader.sections) + Setting.all.map(\.path)
+        let problems = reader.unknown.prefix(10).map { path, _ in
+            "\(path.prefix(200)) is not a key that Martlet supports\(Setting.hint(path, among: known))"
         }
+        guard problems.isEmpty else { throw BootstrapError(.badOption, problems.joined(separator: "\n")) }
         for flag in reader.cleared { (self.flags[flag], self.origins[flag]) = (nil, nil) }
         for (flag, value) in reader.flags { (self.flags[flag], self.origins[flag]) = (value, file) }
     }
@@ -116,6 +122,7 @@ extension SettingsFile {
                 guard value == .null || value.object != nil else {
                     throw BootstrapError(.badOption, "\(path) must be a map, not \(value.text.prefix(200))")
                 }
+                if value == .null { self.cleared += Setting.all.filter { $0.path.hasPrefix(path + ".") }.map(\.flag) }
                 for member in value.object?.members ?? [] { try self.read(member.value, at: "\(path).\(member.key)") }
             } else if !["kubelet.apiVersion", "kubelet.kind"].contains(path) {
                 self.unknown.append((path, value))

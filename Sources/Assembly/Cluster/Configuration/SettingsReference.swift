@@ -17,9 +17,12 @@ package struct SettingsReference {
         }
     }
 
-    /// The settings that have no flag, or another default in a cluster than in the component that runs alone.
+    /// The help of the settings that have no flag, or for which the flag's help would mislead.
     private static let exceptions = [
         "role": "The role that the machine must have. Commands that would give it another one refuse to run.",
+        "node.labels": "Labels of the Node. The flag takes them as key=value,key=value.",
+        "node.taints": "Taints of the Node. The flag takes them as key=value:effect,key:effect.",
+        "kubelet.evictionHard": "Thresholds that evict pods at once, by signal, such as memory.available: 100Mi.",
         "kubelet.address": "Listen address; by default all of the cluster's IP families.",
         "kubelet.clusterDNS": "DNS servers for pods; by default the cluster's own.",
         "kubelet.healthzPort": "Port of the kubelet's healthz endpoint; by default it has none.",

@@ -67,8 +67,30 @@ extension ClusterOptions {
         return self.externalStore == nil ? layout.hasStore : Files.exists(layout.encryption)
     }
 
+    /// Throws if these options would make another node of the one that has run on this machine.
+    func checkCanRestart() throws {
+        // Certificates, local volumes and the other nodes go by these.
+        if self.isMultiNode { try self.checkUnchanged(["--pod-cidr", "--service-cidr"]) }
+        if self.isMultiNode || self.givenFlags["--node-name"] != nil { try self.checkUnchanged(["--node-name"]) }
+        guard DirectoryMarker.read(in: self.dataDirectory) == nil,
+            let former = DirectoryMarker.read(in: self.stateDirectory)?.flags["--data-dir"],
+            DirectoryMarker.read(in: former)?.hasOnlyVolumes == false
+        else { return }
+        throw BootstrapError(
+            .badOption,
+            "the node's data are in \(former), and there are none in \(self.dataDirectory). To move them, run `martlet "
+                + "stop --all` and move that directory. A second cluster needs its own --state-dir"
+        )
+    }
+
     /// Throws if the cluster on this machine cannot go on with these options.
     func checkFitsExistingCluster() throws {
+        if self.localNodes == nil, let count = DirectoryMarker.read(in: self.dataDirectory)?.flags["--nodes"] {
+            throw BootstrapError(
+                .badOption,
+                "\(self.dataDirectory) holds a cluster of --nodes \(count): keep that, or choose other directories"
+            )
+        }
         // Services, certificates and running pods have addresses of the old range.
         try self.checkUnchanged(["--service-cidr"])
         guard let marker = DirectoryMarker.ofCluster(in: self.dataDirectory) else { return }
@@ -90,7 +112,8 @@ extension ClusterOptions {
 
     /// Throws if the data directory holds a cluster that was made with another value of one of these flags.
     func checkUnchanged(_ names: [String]) throws {
-        guard let marker = DirectoryMarker.ofCluster(in: self.dataDirectory) else { return }
+        let read = self.isWorker ? DirectoryMarker.read : DirectoryMarker.ofCluster
+        guard let marker = read(self.dataDirectory) else { return }
         for name in names {
             guard let value = marker.flags[name], value != self.flags[name] else { continue }
             throw BootstrapError(

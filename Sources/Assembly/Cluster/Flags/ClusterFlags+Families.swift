@@ -56,6 +56,9 @@ extension ClusterFlags {
                 "--pod-cidr \(pods) and --service-cidr \(services) must have the same IP families in the same order"
             )
         }
+        for (pods, services) in zip(podRanges, serviceRanges) where pods.overlaps(services) {
+            throw BootstrapError(.badOption, "--pod-cidr \(pods) overlaps --service-cidr \(services)")
+        }
         for range in podRanges where range.hostBits < 3 || range.prefixLength < 8 {
             throw BootstrapError(.badOption, "--pod-cidr \(range) is not a CIDR of at least 8 addresses and /8 at most")
         }

@@ -153,8 +153,8 @@ package struct ClusterFlags: ParsableArguments {
             throw BootstrapError(.badOption, text)
         }
         options.terminatedPodThreshold = self.terminatedPodGcThreshold
-        guard self.certificateValiditySeconds >= 6 else {
-            throw BootstrapError(.badOption, "--certificate-validity-seconds must be 6 or more")
+        guard (6...36_500 * 86_400).contains(self.certificateValiditySeconds) else {
+            throw BootstrapError(.badOption, "--certificate-validity-seconds must be from 6 seconds to 100 years")
         }
         options.certificateValidity = .seconds(self.certificateValiditySeconds)
         options.features = try self.features.gates()

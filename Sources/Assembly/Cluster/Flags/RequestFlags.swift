@@ -22,6 +22,9 @@ package struct RequestFlags: ParsableArguments {
         guard configuration.requestTimeout > .zero else {
             throw BootstrapError(.badOption, "--request-timeout must be greater than zero")
         }
+        guard max(self.maxRequestsInflight, self.maxMutatingRequestsInflight) <= Int32.max else {
+            throw BootstrapError(.badOption, "--max-requests-inflight or --max-mutating-requests-inflight is too large")
+        }
         guard self.maxRequestsInflight >= 0, self.maxMutatingRequestsInflight >= 0,
             self.maxRequestsInflight + self.maxMutatingRequestsInflight > 0
         else { throw BootstrapError(.badOption, "--max-requests-inflight must allow at least one request") }

@@ -18,9 +18,15 @@ package struct InstalledNode: ParsableArguments {
     package static func options(in directory: String) throws -> ClusterOptions {
         try HostRequirements.check()
         guard let flags = DirectoryMarker.read(in: directory)?.flags, !flags.isEmpty else {
+            if directory == SettingsFile.dataDirectory { try SettingsFile.checkDefault() }
             throw BootstrapError(.badOption, "there is no cluster in \(directory): name its directory with --data-dir")
         }
         return try ClusterOptions(flags: flags)
+    }
+
+    /// Returns the options of the node that has last used a state directory, wherever its data are; nil for none.
+    package static func options(withState directory: String) -> ClusterOptions? {
+        DirectoryMarker.read(in: directory)?.flags["--data-dir"].flatMap { try? Self.options(in: $0) }
     }
 
     /// Opens the image store in a data directory, or that of each local node.
@@ -30,6 +36,11 @@ package struct InstalledNode: ParsableArguments {
         let installed = try? Self.options(in: directory)
         if let socket = installed?.externalRuntime?.socket {
             throw BootstrapError(.badOption, "the runtime at \(socket) has this node's images: use its own tools")
+        }
+        if installed == nil, directory == SettingsFile.dataDirectory,
+            let other = Self.options(withState: SettingsFile.stateDirectory)
+        {
+            throw BootstrapError(.badOption, "the node's data are in \(other.dataDirectory): name it with --data-dir")
         }
         let local = installed.flatMap(LocalCluster.init)
         let directories = local?.nodes.map(\.options.dataDirectory) ?? [directory]
@@ -41,7 +52,7 @@ package struct InstalledNode: ParsableArguments {
 package struct ConfirmationFlag: ParsableArguments {
     @Flag(
         name: [.customShort("f"), .long, .customShort("y"), .customLong("yes")],
-        help: "Proceed without prompting for confirmation."
+        help: "Proceed without asking. Nothing is asked either where the input is not a terminal."
     )
     /// True if the command is to proceed without asking.
     package var force = false

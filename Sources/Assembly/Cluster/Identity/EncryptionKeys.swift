@@ -1,4 +1,5 @@
 internal import APIServer
+internal import Documents
 internal import Identity
 internal import Linux
 internal import Store
@@ -22,29 +23,44 @@ package enum EncryptionKeys {
         try Self.make(path)
     }
 
-    /// Throws if the change to or from a user's EncryptionConfiguration would leave Secrets that cannot be read.
-    /// - Parameter path: the cluster's own file.
-    static func check(_ path: String, replacedBy userPath: String?, for store: any KeyValueStore) async throws {
-        let (start, end) = (Array("/registry/secrets/".utf8), Array("/registry/secrets0".utf8))
-        guard let secret = try await store.list(start: start, end: end, limit: 1, revision: 0).values.first else {
-            return
+    /// Throws if the change to or from a user's EncryptionConfiguration would leave objects that cannot be read.
+    static func checkChange(in layout: ClusterLayout, to userPath: String?, for store: any KeyValueStore) async throws {
+        let record = SavedLines(path: "\(layout.encryption).replaced")
+        guard record.lines.first != userPath else { return }
+        let (former, active) = (record.lines.first ?? layout.encryption, userPath ?? layout.encryption)
+        let known = try Self.names(in: active)
+        var page = try await store.list(start: APIServer.keys.start, end: APIServer.keys.end, limit: 500, revision: 0)
+        while let last = page.values.last {
+            for value in page.values {
+                // An encrypted value begins with k8s:enc:PROVIDER:VERSION:NAME:.
+                let parts = String(decoding: value.value.prefix(200), as: UTF8.self).split(separator: ":")
+                guard parts.count > 5, parts.starts(with: ["k8s", "enc"]) else { continue }
+                let key = String(decoding: value.key, as: UTF8.self)
+                // The cluster's own file is only for Secrets.
+                if known.contains(String(parts[4])), userPath != nil || key.hasPrefix("/registry/secrets/") { continue }
+                throw BootstrapError(
+                    .badOption,
+                    "\(key) is encrypted with the key \(parts[4]), which \(active) does not have for it: keep "
+                        + "\(former), or copy its \(parts[2]) provider into that file, after the others"
+                )
+            }
+            guard page.more else { break }
+            page = try await store.list(start: last.key + [0], end: APIServer.keys.end, limit: 500, revision: 0)
         }
-        // An encrypted value begins with k8s:enc:PROVIDER:VERSION:NAME:.
-        let parts = String(decoding: secret.value.prefix(200), as: UTF8.self).split(separator: ":")
-        guard parts.count > 5, parts.starts(with: ["k8s", "enc"]) else { return }
-        let (name, active) = (parts[4], userPath ?? path)
-        // After `martlet secrets init` the cluster goes on without the keys that it has lost.
-        guard userPath != nil || !name.hasPrefix("key-"), try KeyFile.read(active)?.contains(String(name)) == false
-        else {
-            return
+        try record.write([userPath].compactMap(\.self))
+    }
+
+    /// The names of the keys and KMS plugins in an EncryptionConfiguration. Throws if the file is none.
+    static func names(in path: String) throws -> [String] {
+        let flag = "--encryption-provider-config"
+        let text = try RequiredFile.read(path, flag: flag)
+        guard let file = try? YAMLReader.value(Array(text.utf8)), file["kind"] == "EncryptionConfiguration" else {
+            throw BootstrapError(.badOption, "\(flag) \(path) is not a file of kind EncryptionConfiguration")
         }
-        let source = name.hasPrefix("key-") ? path : "the former --encryption-provider-config"
-        throw BootstrapError(
-            .badOption,
-            "Secrets in the store are encrypted with \(name), which \(active) does not have: copy its "
-                + "\(parts[2]) provider from \(source) into that file, after the others. The API server then "
-                + "encrypts all Secrets anew"
-        )
+        let providers = (file["resources"]?.array ?? []).flatMap { $0["providers"]?.array ?? [] }
+        return providers.flatMap { $0.object?.members ?? [] }.flatMap { provider in
+            (provider.value["keys"]?.array ?? [provider.value]).compactMap { $0["name"]?.string }
+        }
     }
 
     /// Makes a file with a new key where there is none.

@@ -29,8 +29,11 @@ package struct LocalCluster: Sendable {
         /// - Parameter families: the cluster's.
         func shape(families: [IPFamily]) throws -> Shape? {
             guard let count = self.nodes else {
-                if self.controlPlanes == 1 { return nil }
-                throw BootstrapError(.badOption, "--control-planes needs --nodes")
+                if self.controlPlanes == 1, self.nodesCIDR == nil { return nil }
+                throw BootstrapError(
+                    .badOption,
+                    "\(self.nodesCIDR == nil ? "--control-planes" : "--nodes-cidr") needs --nodes"
+                )
             }
             guard (1...200).contains(count), (1...count).contains(self.controlPlanes) else {
                 throw BootstrapError(.badOption, "--nodes is from 1 to 200, and --control-planes from 1 to --nodes")
@@ -175,7 +178,8 @@ package struct LocalCluster: Sendable {
         try await node.martlet(node.options.upArguments + ["--detach"])
     }
 
-    private func checkFitsWhatIsThere(changed flags: Set<String>) throws {
+    /// Throws if the nodes that exist could not follow a change of these flags.
+    func checkFitsWhatIsThere(changed flags: Set<String>) throws {
         let before = (try? InstalledNode.options(in: self.options.dataDirectory))
         guard let before else { return }
         guard var shape = before.localNodes else {

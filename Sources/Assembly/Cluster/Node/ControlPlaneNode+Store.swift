@@ -63,11 +63,7 @@ extension ControlPlaneNode {
     func prepareEncryption(for store: any KeyValueStore) async throws {
         try await StoreError.retrying(clock: self.clock, logger: self.logger) {
             try await EncryptionKeys.prepare(self.layout.encryption, for: store)
-            try await EncryptionKeys.check(
-                self.layout.encryption,
-                replacedBy: self.options.userEncryptionPath,
-                for: store
-            )
+            try await EncryptionKeys.checkChange(in: self.layout, to: self.options.userEncryptionPath, for: store)
         }
     }
 

@@ -29,8 +29,11 @@ struct ExternalRuntime: Hashable, Sendable {
         let client = GRPCClient(http: http)
         var failure: (any Error)?
         do {
+            let pods = try await withStepTimeout("its answer") {
+                try await client.call(CRI.RuntimeService.listPodSandbox, CRI.ListPodSandboxRequest()).items
+            }
             if !removes { try await Self.stopContainers(client) }
-            for pod in try await client.call(CRI.RuntimeService.listPodSandbox, CRI.ListPodSandboxRequest()).items {
+            for pod in pods {
                 let stop = CRI.StopPodSandboxRequest { $0.podSandboxId = pod.id }
                 _ = try await client.call(CRI.RuntimeService.stopPodSandbox, stop)
                 guard removes else { continue }

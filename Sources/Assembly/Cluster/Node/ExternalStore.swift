@@ -107,23 +107,19 @@ package struct ExternalStore: Hashable, Sendable {
         let own = Array(id.utf8)
         var owner = try await store.get(Self.ownerKey).value?.value
         let keys = APIServer.keys
-        if owner == nil, try await store.count(start: keys.start, end: keys.end, revision: 0) == 0 {
-            guard isNew else {
-                let remedy = "restore its snapshot, or correct --etcd-servers"
-                throw BootstrapError(
-                    .badOption,
-                    "\(self.name) is empty, though this cluster has had objects: \(remedy)"
-                )
-            }
+        if isNew, owner == nil, try await store.count(start: keys.start, end: keys.end, revision: 0) == 0 {
             _ = try await store.put(Self.ownerKey, own, expectedModRevision: 0, lease: 0)
             owner = try await store.get(Self.ownerKey).value?.value
         }
-        guard owner == own else {
-            throw BootstrapError(
-                .badOption,
-                "\(self.name) holds another cluster. To add a control plane to that one, run `martlet reset` and "
-                    + "`martlet join --control-plane` here. A new cluster needs an etcd of its own"
-            )
+        guard owner != own else { return }
+        guard isNew else {
+            let remedy = "restore this cluster's snapshot into it, or correct --etcd-servers"
+            throw BootstrapError(.badOption, "\(self.name) does not hold this cluster's objects: \(remedy)")
         }
+        throw BootstrapError(
+            .badOption,
+            "\(self.name) holds another cluster. To add a control plane to that one, run `martlet reset` and "
+                + "`martlet join --control-plane` here. A new cluster needs an etcd of its own"
+        )
     }
 }

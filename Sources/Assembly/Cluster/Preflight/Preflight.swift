@@ -79,6 +79,26 @@ struct Preflight {
         }
     }
 
+    /// The problems that the checks would find on any machine.
+    var settingProblems: [String] { self.nameProblems + PortPlan(self.options).problems { _, _, _ in nil } }
+
+    private var nameProblems: [String] {
+        NameRules.dnsSubdomain(self.options.nodeName).map { "--node-name \(self.options.nodeName): \($0)" }
+    }
+
+    /// The kernel cannot put the writable layers of containers on an overlay, such as the root of a CI container.
+    private func overlayProblem() throws -> String? {
+        let place = OwnedDirectory.data(self.options).place + "/"
+        let above = try LinuxSystemCalls().mountTable().entries.filter {
+            $0.target == "/" || place.hasPrefix($0.target + "/")
+        }
+        // Of two mounts at one place, the later one counts.
+        let holder = above.reversed().max { $0.target.utf8.count < $1.target.utf8.count }
+        guard holder?.type == "overlay", self.options.externalRuntime == nil else { return nil }
+        return "--data-dir \(self.options.dataDirectory) is on an overlay file system, where no container can start: "
+            + "choose a directory on a disk or a volume"
+    }
+
     private func problems(_ check: Check) async throws -> [String] {
         let layout = ClusterLayout(self.options)
         switch check {
@@ -87,9 +107,10 @@ struct Preflight {
             let cgroups = CgroupLayout(try LinuxSystemCalls().mountTable())
             return self.options.runtimeConfiguration.missingPrograms(cgroups)
         case .hostname:
-            return NameRules.dnsSubdomain(self.options.nodeName).map { "--node-name \(self.options.nodeName): \($0)" }
+            return self.nameProblems
         case .kernel:
             var problems = await Self.filterProblems() + Self.kernelProblems(try LinuxSystemCalls().mountTable())
+            if let problem = try self.overlayProblem() { problems.append(problem) }
             if self.options.hasIPv6, let problem = IPv6Settings.problem { problems.append(problem) }
             if self.options.networkBackend == .wireguard, self.options.localNodes == nil,
                 let problem = await PodRouter.wireGuardProblem(tunnel: self.options.tunnelName)

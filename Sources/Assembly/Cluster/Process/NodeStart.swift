@@ -58,8 +58,7 @@ package struct NodeStart {
         guard !self.forceNewCluster || !options.isWorker && options.externalStore == nil else {
             throw ValidationError("--force-new-cluster needs a control plane with the built-in store")
         }
-        // The other nodes, and the certificates, go by these.
-        if options.isMultiNode { try options.checkUnchanged(["--node-name", "--pod-cidr"]) }
+        try options.checkCanRestart()
     }
 
     private func start(_ options: ClusterOptions, _ configuration: ClusterConfiguration) throws {

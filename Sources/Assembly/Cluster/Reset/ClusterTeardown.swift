@@ -53,7 +53,10 @@ package struct ClusterTeardown {
         try await self.endProcesses(layout)
         let lock = Self.lock(layout)
         try await self.console.step("containers") {
-            try await self.installed?.externalRuntime?.stopPods(removes: true, logger: self.logger)
+            // A start that has failed saves nothing, and the runtime's pods are then somebody else's.
+            if SavedFlags(dataDirectory: self.options.dataDirectory).flags["--container-runtime-endpoint"] != nil {
+                try await self.installed?.externalRuntime?.stopPods(removes: true, logger: self.logger)
+            }
             try await RuntimeReset.run(self.options.runtimeConfiguration, keepsFiles: true, logger: self.logger)
         }
         try await self.restoreHost(layout)

@@ -89,7 +89,7 @@ package struct NodeUpgrade {
         guard Files.line("/proc/\(self.process)/cgroup")?.contains("/martlet.service") != true else {
             throw BootstrapError(.badOption, "systemd runs this node: install the new package, which restarts it")
         }
-        let arguments = Self.lasting(try Files.read("/proc/\(self.process)/cmdline"))
+        let arguments = try await self.checkedArguments()
         try Files.makeRestricted(self.layout.beforeUpgrade)
         let former = try self.keepRunningProgram()
         var next = BackgroundProcess(layout: self.layout, console: console, program: self.program)
@@ -117,6 +117,25 @@ package struct NodeUpgrade {
             try await BackgroundProcess(layout: self.layout, console: console, program: former).start(arguments)
             throw BootstrapError(.process, "the upgrade was rolled back; the log is \(self.layout.logFile)")
         }
+    }
+
+    /// The arguments that start the node again. Throws if the new program would not start with the node's settings.
+    private func checkedArguments() async throws -> [String] {
+        let last = Self.lasting(try Files.read("/proc/\(self.process)/cmdline"))
+        // Earlier versions have their settings only on the command line.
+        guard SavedFlags(dataDirectory: self.options.dataDirectory).flags["--role"] != nil else { return last }
+        do {
+            _ = try await Self.output(
+                of: self.program,
+                ["config", "validate", "--data-dir", self.options.dataDirectory]
+            )
+        } catch {
+            throw BootstrapError(
+                .badOption,
+                "nothing was changed, since \(self.program) cannot use the node's settings: \(error)"
+            )
+        }
+        return self.options.upArguments + last.filter { $0 == "--verbose" || $0.hasPrefix("-v") }
     }
 
     private var backupPath: String { "\(self.layout.beforeUpgrade)/backup.tar" }

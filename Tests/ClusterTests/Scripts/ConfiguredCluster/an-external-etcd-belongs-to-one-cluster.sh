@@ -8,6 +8,9 @@ martlet up $F --detach --config config.yaml >/dev/null; k create configmap kept 
 echo "== stored"; ask_etcd get --keys-only /registry/configmaps/default/kept; ls data | grep -x store
 echo "== no network"; k get nodes -o jsonpath='{..conditions[?(@.type=="Ready")].status}'; echo
 echo "== backup"; martlet backup $D/backup.tar --data-dir $D/data | grep -o '^saved'
+echo "== replaced"; id=$(ask_etcd get --print-value-only /martlet/cluster-id); ask_etcd del /martlet/cluster-id >/dev/null
+until_true grep -q "does not hold this cluster's objects" state/martlet.log && echo noticed
+ask_etcd put /martlet/cluster-id $id >/dev/null
 echo "== without"; configure $D/plain.yaml < /dev/null
 restart --config plain.yaml | grep -o 'has its objects in an external etcd'
 echo "== reset"; martlet reset $F | tail -n 1

@@ -17,6 +17,8 @@ look() {
     for n in 11 12; do eventually user_at 172.30.0.$n; done
 }
 echo "== first"; martlet up $F --config config.yaml | grep Error; look
+echo "== forgotten"; configure $D/plain.yaml < /dev/null
+martlet config validate $D/plain.yaml --data-dir $D/data | grep -o 'a cluster of --nodes 2'
 echo "== reboot"; k create configmap kept >/dev/null; martlet stop --data-dir $D/data | grep Error
 kill ${etcds[@]}; wait ${etcds[@]}; start_etcd 3; martlet up --data-dir $D/data | grep Error; look
 echo "== failures"; kill ${etcds[1]}

@@ -14,6 +14,12 @@ openssl x509 -in $D/data/pki/apiserver.crt -noout -text | grep -o 'svc.corp.exam
 echo "== show"; martlet config show --data-dir $D/data | grep -E 'maxPods|labels|dnsDomain'
 echo "== unset"; martlet config unset kubelet --data-dir $D/data
 martlet config show --data-dir $D/data | grep maxPods
+martlet config unset node.labels --data-dir $D/data; martlet up $F --detach | grep '^ '
+echo "== upgrade"; cp $D/config.yaml $D/good; echo 'kublet: {}' >> $D/config.yaml; cp $M $D/new
+martlet upgrade apply $D/new --data-dir $D/data | grep -o 'nothing was changed'; cp $D/good $D/config.yaml
+echo "== moved"; { echo "{apiVersion: martlet.io/v1, kind: ClusterConfiguration,"
+    echo "dataDirectory: $D/other, stateDirectory: $D/state}"; echo ---; } > $D/moved.yaml
+martlet config validate $D/moved.yaml | cut -d . -f 1
 echo "== invalid"; echo 'networking: {serviceCIDRs: [10.32.0.0/16]}' | configure $D/new.yaml
 martlet config validate $D/new.yaml --data-dir $D/data | cut -d , -f 1
 echo "== earlier version"; rm $D/data/node-flags*; sed -i '/^--role/d' $D/data/.martlet
