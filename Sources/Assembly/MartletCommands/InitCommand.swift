@@ -27,7 +27,8 @@ struct InitCommand: AsyncParsableCommand {
     func run() async throws {
         try HostRequirements.check()
         let arguments = try KubeadmFlags.arguments(for: .initialization)
-        try await Self.parse(arguments).initialize(ClusterConfiguration(arguments: arguments))
+        let command = arguments == Array(CommandLine.arguments.dropFirst(2)) ? self : try Self.parse(arguments)
+        try await command.initialize(ClusterConfiguration(arguments: arguments))
     }
 
     private func initialize(_ configuration: ClusterConfiguration) async throws {

@@ -31,7 +31,8 @@ struct JoinCommand: AsyncParsableCommand {
     func run() async throws {
         try HostRequirements.check()
         let arguments = try KubeadmFlags.arguments(for: .join)
-        try await Self.parse(arguments).join(ClusterConfiguration(arguments: arguments))
+        let command = arguments == Array(CommandLine.arguments.dropFirst(2)) ? self : try Self.parse(arguments)
+        try await command.join(ClusterConfiguration(arguments: arguments))
     }
 
     private func join(_ configuration: ClusterConfiguration) async throws {

@@ -56,8 +56,15 @@ package struct MartletCommand: AsyncParsableCommand {
             AsyncMain.run { await Self.main() }
         }
         do {
-            var command = try Self.parseAsRoot()
-            try command.run()
+            // The settings are parsed later in any case, which spares a debug build a second or more here. The whole
+            // command is needed for its help and for mistakes.
+            let others = (try? CommandLineSettings(Array(CommandLine.arguments.dropFirst(2))))?.others
+            if let start = others.flatMap({ try? StartFlags.parse($0) }) {
+                try start.run()
+            } else {
+                var command = try Self.parseAsRoot()
+                try command.run()
+            }
         } catch {
             Self.exit(withError: error)
         }

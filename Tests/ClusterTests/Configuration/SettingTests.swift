@@ -29,7 +29,7 @@ struct SettingTests {
 
     /// A flag that is no setting would be accepted and ignored.
     @Test func everyFlagOfANodeIsASetting() {
-        let help = ClusterOptions.Flags.helpMessage(includeHidden: true)
+        let help = NodeFlags.helpMessage(includeHidden: true) + LocalCluster.Flags.helpMessage()
         let flags = Set(help.matches(of: /--[a-z][a-z-]+/).map { String($0.output) })
         let others = ["--audit-log-format", "--network-encryption", "--config", "--help"]
         let known = Setting.all.filter { $0.component == nil }.map(\.flag) + Setting.Component.allCases.map(\.rawValue)

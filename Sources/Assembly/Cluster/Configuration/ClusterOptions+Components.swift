@@ -41,6 +41,17 @@ extension ClusterOptions {
     /// Applies the API server's settings, and reads the files that they name.
     func apply(to configuration: inout APIServer.Configuration) throws {
         if self.isMultiNode { configuration.anonymousPaths?.insert(ClusterInfo.path) }
+        if !self.arguments(of: .apiServer).isEmpty { try self.applyServerFlags(to: &configuration) }
+        configuration.encryptionProviderConfig = self.userEncryptionPath ?? ClusterLayout(self).encryption
+        configuration.takesBootstrapTokens = true
+        configuration.features = self.features
+        configuration.audit = self.audit
+        configuration.serviceCIDRs = self.serviceRanges.map(\.description)
+        configuration.advertiseAddress = self.nodeAddress
+        self.admission.apply(to: &configuration)
+    }
+
+    private func applyServerFlags(to configuration: inout APIServer.Configuration) throws {
         let flags = try ServerFlags.checked(self.arguments(of: .apiServer))
         flags.tokens.applyIssuers(to: &configuration)
         try flags.services.apply(to: &configuration)
@@ -55,13 +66,6 @@ extension ClusterOptions {
             )
         }
         configuration.routesToEndpoints = flags.enableAggregatorRouting
-        configuration.encryptionProviderConfig = self.userEncryptionPath ?? ClusterLayout(self).encryption
-        configuration.takesBootstrapTokens = true
-        configuration.features = self.features
-        configuration.audit = self.audit
-        configuration.serviceCIDRs = self.serviceRanges.map(\.description)
-        configuration.advertiseAddress = self.nodeAddress
-        self.admission.apply(to: &configuration)
     }
 
     /// The settings of the node lifecycle controller.
@@ -95,8 +99,7 @@ extension ClusterOptions {
         return configuration
     }
 
-    /// Throws for the first setting of a component that is wrong, or names a file that cannot be used.
-    func checkComponents() throws {
+    private func checkKubelet() throws {
         let kubelet = try self.kubeletConfiguration()
         if kubelet.givesOutCPUs, kubelet.reservedCPUs == nil,
             kubelet.systemReserved["cpu"] ?? kubelet.kubeReserved["cpu"] == nil
@@ -104,6 +107,11 @@ extension ClusterOptions {
             let remedy = "set kubelet.reservedSystemCPUs, or cpu in kubelet.systemReserved"
             throw BootstrapError(.badOption, "--cpu-manager-policy static needs reserved CPUs: \(remedy)")
         }
+    }
+
+    /// Throws for the first setting of a component that is wrong, or names a file that cannot be used.
+    func checkComponents() throws {
+        if !self.arguments(of: .kubelet).isEmpty { try self.checkKubelet() }
         if let path = self.foreignShimPath, !Files.exists(path) {
             throw BootstrapError(.file, "--runtime-shim \(path) does not exist")
         }

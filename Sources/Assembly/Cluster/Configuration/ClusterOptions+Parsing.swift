@@ -4,12 +4,6 @@ internal import Core
 internal import Proxy
 
 extension ClusterOptions {
-    /// The flags of `martlet up` that are settings.
-    struct Flags: ParsableArguments {
-        @OptionGroup var node: NodeFlags
-        @OptionGroup var localNodes: LocalCluster.Flags
-    }
-
     /// The entries among a node's flags that commands record, and that no command line has. `--worker` is the way in
     /// which earlier versions recorded that role.
     static let recordedFlags: Set = ["--role", "--has-store", "--kubeadm-cluster", "--worker"]
@@ -17,14 +11,17 @@ extension ClusterOptions {
     /// The options to which a node's flags lead. Throws for the first value that is wrong.
     /// - Parameter families: those of a cluster whose flags name none; by default the machine's.
     init(flags: [String: String], preferring families: [IPFamily]? = nil) throws {
-        let parsed = try Flags.checked(SavedFlags.arguments(flags.filter { !Self.recordedFlags.contains($0.key) }))
-        let node = parsed.node
-        self = try node.cluster.options(preferring: parsed.localNodes.networks()?.map(\.family) ?? families)
+        // Each level of option groups makes parsing four times as slow in a debug build, so there is none above these.
+        let names = LocalCluster.Shape.flagNames
+        let local = try LocalCluster.Flags.checked(SavedFlags.arguments(flags.filter { names.contains($0.key) }))
+        let others = flags.filter { !Self.recordedFlags.contains($0.key) && !names.contains($0.key) }
+        let node = try NodeFlags.checked(SavedFlags.arguments(others))
+        self = try node.cluster.options(preferring: local.networks()?.map(\.family) ?? families)
         self.givenFlags = flags.filter { Setting.isSet($0.key, to: $0.value) && $0.key != "--worker" }
         self.role = NodeRole(flags: flags)
         self.hasStore = flags["--has-store"] == "true"
         self.isInKubeadmCluster = flags["--kubeadm-cluster"] == "true"
-        self.localNodes = try parsed.localNodes.shape(families: self.families)
+        self.localNodes = try local.shape(families: self.families)
         try node.network.apply(to: &self)
         try node.store.apply(to: &self)
         try node.runtime.apply(to: &self)

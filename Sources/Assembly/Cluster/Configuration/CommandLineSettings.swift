@@ -1,8 +1,8 @@
 internal import Linux
 
-/// The settings that a command line names. The argument parser has checked its syntax, but cannot tell a flag that was
+/// The settings that a command line names. The argument parser cannot tell a flag that was
 /// given with its default value from one that was left out.
-struct CommandLineSettings: Sendable {
+package struct CommandLineSettings: Sendable {
     /// The flags for which an empty value is more likely a script's unset variable than a wish for the default.
     private static let neverEmpty: Set = [
         "--config", "--data-dir", "--state-dir", "--kubeconfig", "--node-name", "--node-ip", "--pod-cidr",
@@ -14,13 +14,24 @@ struct CommandLineSettings: Sendable {
     /// The absolute path after `--config`.
     private(set) var filePath: String?
 
-    init(_ arguments: [String], directory: String = CurrentProcess.directory ?? "/") throws {
+    /// The arguments that are no settings, and those that lack a value.
+    package private(set) var others: [String] = []
+
+    /// Picks the settings out of the arguments. Throws `BootstrapError` for a flag that a component does not have.
+    package init(_ arguments: [String]) throws { try self.init(arguments, directory: CurrentProcess.directory ?? "/") }
+
+    /// - Parameter directory: the base of relative paths.
+    init(_ arguments: [String], directory: String) throws {
         var rest = arguments[...]
         while let word = rest.popFirst() {
             let (given, attached) = Self.halves(word)
             let name = ClusterFlags.aliases[given] ?? given
             let component = Setting.Component(rawValue: name)
-            guard name == "--config" || component != nil || Setting.byFlag[name] != nil else { continue }
+            let isSetting = name == "--config" || component != nil || Setting.byFlag[name] != nil && name != "--role"
+            guard isSetting, attached != nil || rest.first.map({ $0 == "-" || !$0.hasPrefix("-") }) == true else {
+                self.others.append(word)
+                continue
+            }
             let value = attached ?? rest.popFirst() ?? ""
             guard !value.isEmpty || !Self.neverEmpty.contains(name) else {
                 throw BootstrapError(.badOption, "\(given) is empty; `martlet config unset` goes back to a default")

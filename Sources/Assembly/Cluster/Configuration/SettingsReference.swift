@@ -35,7 +35,7 @@ package struct SettingsReference {
 
     /// Collects the descriptions and defaults from the help texts of the flags.
     package init() throws {
-        let own = try Self.help(of: ClusterOptions.Flags.self)
+        let own = try Self.help(of: NodeFlags.self).merging(Self.help(of: LocalCluster.Flags.self)) { $1 }
         let components: [Setting.Component: [String: JSONValue]] = [
             .apiServer: try Self.help(of: ClusterOptions.ServerFlags.self),
             .controllerManager: try Self.help(of: NodeLifecycleFlags.self),

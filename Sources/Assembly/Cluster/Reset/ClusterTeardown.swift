@@ -13,6 +13,8 @@ package struct ClusterTeardown {
     let plan: ResetPlan
     let console: Console
     let logger: Logger
+    /// The options of the last start, if they can still be read.
+    private let installed: ClusterOptions?
 
     /// Prepares to stop or remove what the plan has found. Nothing is changed yet.
     package init(options: ClusterOptions, plan: ResetPlan, console: Console, logger: Logger) {
@@ -20,6 +22,8 @@ package struct ClusterTeardown {
         self.plan = plan
         self.console = console
         self.logger = logger
+        let marker = plan.parts.first?.marker
+        self.installed = marker.flatMap { $0.hasOnlyVolumes ? nil : try? ClusterOptions(flags: $0.flags) }
     }
 
     /// Stops the node's processes, and its pods if asked to, and keeps all data (`martlet stop`).
@@ -101,12 +105,6 @@ package struct ClusterTeardown {
         try await self.console.step("process") { try await ProcessLock.endHolder(path: layout.pidFile) }
         guard let cluster = self.localCluster else { return }
         try await self.console.step("nodes") { try await cluster.stop() }
-    }
-
-    /// The options of the last start, if they can still be read.
-    private var installed: ClusterOptions? {
-        guard let marker = self.plan.parts.first?.marker, !marker.hasOnlyVolumes else { return nil }
-        return try? ClusterOptions(flags: marker.flags)
     }
 
     private var localCluster: LocalCluster? { self.installed.flatMap(LocalCluster.init) }

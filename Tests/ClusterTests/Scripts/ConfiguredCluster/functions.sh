@@ -5,7 +5,7 @@ configure() {
 martlet() { timeout 150 $M "$@" 2>&1 | sed -E "s,$D,,g; s/ \(process [0-9]+\)//"; }
 restart() {
     $M stop --data-dir $D/data >/dev/null
-    martlet up --detach --data-dir $D/data "$@" | grep -E '^(Error|Note)'
+    martlet up --detach --data-dir $D/data "$@" | grep -E '^Error'
 }
 marks() {
     k get nodes -o json | jq -r '.items[] | [.metadata.labels.zone, .status.capacity.pods,

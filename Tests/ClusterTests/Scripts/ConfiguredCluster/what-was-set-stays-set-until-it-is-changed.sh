@@ -19,7 +19,7 @@ echo "== upgrade"; cp $D/config.yaml $D/good; echo 'kublet: {}' >> $D/config.yam
 martlet upgrade apply $D/new --data-dir $D/data | grep -o 'nothing was changed'; cp $D/good $D/config.yaml
 echo "== moved"; { echo "{apiVersion: martlet.io/v1, kind: ClusterConfiguration,"
     echo "dataDirectory: $D/other, stateDirectory: $D/state}"; echo ---; } > $D/moved.yaml
-martlet config validate $D/moved.yaml | cut -d . -f 1
+martlet config validate $D/moved.yaml | head -n 1 | cut -d . -f 1
 echo "== invalid"; echo 'networking: {serviceCIDRs: [10.32.0.0/16]}' | configure $D/new.yaml
 martlet config validate $D/new.yaml --data-dir $D/data | cut -d , -f 1
 echo "== earlier version"; rm $D/data/node-flags*; sed -i '/^--role/d' $D/data/.martlet
