@@ -69,7 +69,7 @@ final class BenchCluster {
     }
 
     /// The cluster's startup options.
-    func options() throws -> ClusterOptions { try ClusterFlags.parse(self.flags).options() }
+    func options() throws -> ClusterOptions { try ClusterLocation.parse(self.flags).options() }
 
     /// Starts the cluster and returns when its API server and node are ready: how long that took.
     func start() async throws -> Duration {

@@ -13,7 +13,7 @@ struct ResetCommand: AsyncParsableCommand {
             """
     )
 
-    @OptionGroup var cluster: ClusterFlags
+    @OptionGroup var cluster: ClusterLocation
     @OptionGroup var logging: LoggingFlags
 
     @OptionGroup var removal: RemovalFlags

@@ -16,7 +16,7 @@ struct SecretsCommand: AsyncParsableCommand {
             discussion: "Secrets under the old keys cannot be read any more; `kubectl delete secret` removes them."
         )
 
-        @OptionGroup var cluster: ClusterFlags
+        @OptionGroup var cluster: ClusterLocation
 
         func run() async throws {
             let path = ClusterLayout(try self.cluster.options()).encryption
@@ -30,7 +30,7 @@ struct SecretsCommand: AsyncParsableCommand {
             abstract: "Make a new key: a running server writes all secrets anew under it within seconds."
         )
 
-        @OptionGroup var cluster: ClusterFlags
+        @OptionGroup var cluster: ClusterLocation
 
         func run() async throws {
             let path = ClusterLayout(try self.cluster.options()).encryption

@@ -13,7 +13,7 @@ struct StopCommand: AsyncParsableCommand {
             """
     )
 
-    @OptionGroup var cluster: ClusterFlags
+    @OptionGroup var cluster: ClusterLocation
     @OptionGroup var logging: LoggingFlags
 
     @Flag(help: "Stop the pods too, and remove their mounts, links and rules.")

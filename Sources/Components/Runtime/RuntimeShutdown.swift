@@ -6,8 +6,10 @@ internal import Wire
 /// Stops the pods of a runtime that no longer runs: `martlet stop --all`. Their records stay, so that the next kubelet
 /// finds them as after a reboot.
 package enum RuntimeShutdown {
-    /// The annotation in which kubelets note a pod's `terminationGracePeriodSeconds`.
-    private static let gracePeriodKey = "io.kubernetes.pod.terminationGracePeriod"
+    /// Returns the `terminationGracePeriodSeconds` that a kubelet has noted in a container's annotations, or 30.
+    package static func graceSeconds(in annotations: [String: String]) -> Int64 {
+        annotations["io.kubernetes.pod.terminationGracePeriod"].flatMap { Int64($0) } ?? 30
+    }
 
     /// Gives each container its stop signal and its grace period. `kube-system` is last: the others may need it.
     package static func run(_ configuration: RuntimeConfiguration, logger: Logger) async throws {
@@ -37,7 +39,7 @@ package enum RuntimeShutdown {
                     group.addTask { try await engine.containers.removeContainer(container.id) }
                     continue
                 }
-                let grace = container.config.annotations[Self.gracePeriodKey].flatMap { Int64($0) } ?? 30
+                let grace = Self.graceSeconds(in: container.config.annotations)
                 group.addTask { try await engine.containers.stopContainer(container.id, graceSeconds: grace) }
             }
         }

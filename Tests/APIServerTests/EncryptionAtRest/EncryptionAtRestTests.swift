@@ -127,7 +127,7 @@ struct EncryptionAtRestTests {
                 #expect(try await server.send("POST", Self.secrets, body).status == 201)
             }
             let sealed = try await EncryptionFile.firstSealed(in: server.store)
-            #expect(sealed?.by == "aesgcm:v1:key1")
+            #expect(sealed?.origin == ["aesgcm", "v1", "key1"])
             #expect(sealed?.key == "/registry/secrets/default/a")
             let new = Self.file(Self.provider("aesgcm", key: "key2", fill: 2))
             try new.write(toFile: path, atomically: true, encoding: .utf8)

@@ -170,6 +170,13 @@ struct SettingTests {
         ("--kube-apiserver-arg max-requests-inflight=\(Int.max)", "is too large"),
         ("--pod-cidr 10.96.0.0/16", "overlaps --service-cidr"), ("--nodes-cidr 10.1.0.0/24", "needs --nodes"),
         ("--kubelet-arg cpu-manager-policy=static", "needs reserved CPUs"),
+        ("--kubelet-arg system-reserved=memory=1Pi", "take 1Pi of memory"),
+        ("--audit-log-path /etc/passwd/audit.log", "no file can be written there"),
+        ("--audit-log-path /etc", "no file can be written there"),
+        ("--election-timeout 400", "at least as 5 times"), ("--election-timeout 50001", "is above 50000"),
+        ("--heartbeat-interval \(Int.max)", "at least as 5 times"),
+        ("--election-timeout 900", "is for a cluster of several machines"),
+        ("--etcd-servers http://a:1 --election-timeout 900", "are for the built-in store"),
         ("--kube-apiserver-arg oidc-client-id=a", "--oidc-issuer-url is missing"),
         ("--kube-controller-manager-arg node-monitor-period=soon", "must be a duration"),
     ])
@@ -179,6 +186,29 @@ struct SettingTests {
                 .checkComponents()
         }
         #expect(error?.message.contains(message) == true, "\(String(describing: error))")
+    }
+
+    @Test func theProxysPortsFollowTheKubeletsUnlessTheyAreSet() throws {
+        func ports(_ line: String) throws -> [UInt16?] {
+            let ports = try ClusterOptions(flags: Self.given("--data-dir /nonexistent " + line)).proxyPorts
+            return [ports.health, ports.metrics]
+        }
+        #expect(try ports("--proxy-metrics-port 0") == [10256, nil])
+        #expect(try ports("--kubelet-port 11250 --proxy-metrics-port 11249") == [nil, 11249])
+    }
+
+    @Test func addOnsRecordTheFlagsThatLeadToThem() throws {
+        let line = "--ingress-http-port 81 --volume-snapshots true --load-balancer-pool 192.0.2.8/29 --dns-port 54"
+        let options = try ClusterOptions(flags: Self.given("--data-dir /nonexistent " + line))
+        #expect(options.addOns != AddOns())
+        #expect(try ClusterOptions(flags: options.flags).addOns == options.addOns)
+        let recorded = options.addOns.all.flatMap(\.flags.keys)
+        #expect(recorded.sorted() == AddOns.settings.map(\.flag).sorted())
+    }
+
+    @Test func stopAndResetRefuseTheFlagsThatTheyWouldIgnore() {
+        #expect(throws: (any Error).self) { try StopCommand.parse(["--dns-port", "54"]) }
+        #expect(throws: (any Error).self) { try ResetCommand.parse(["--node-name", "a"]) }
     }
 
     @Test func anEndpointThatWasNeverSetFollowsThePort() throws {

@@ -24,12 +24,6 @@ struct BackupSchedule: Hashable, Sendable {
                 let flags = "--backup-volumes, --backup-key-file and --backup-command"
                 throw BootstrapError(.badOption, "\(flags) are for scheduled backups, which need --backup-dir")
             }
-            if let path = self.backupKeyFile, !path.hasPrefix("/") {
-                throw BootstrapError(.badOption, "--backup-key-file \(path) is not an absolute path")
-            }
-            guard directory.hasPrefix("/") else {
-                throw BootstrapError(.badOption, "--backup-dir \(directory) is not an absolute path")
-            }
             guard let seconds = DurationText.decode(self.backupInterval).map({ $0 / 1_000_000_000 }), seconds > 0 else {
                 throw BootstrapError(.badOption, "--backup-interval \(self.backupInterval) is no duration such as 24h")
             }

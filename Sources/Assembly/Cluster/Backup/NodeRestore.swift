@@ -63,7 +63,9 @@ package struct NodeRestore {
             console: console,
             logger: logger
         ).run(as: options)
-        try await BackgroundProcess(layout: ClusterLayout(options), console: console).start(options.upArguments)
+        try await BackgroundProcess(layout: ClusterLayout(options), console: console).start(
+            options.upArguments(asVerboseAs: CommandLine.arguments)
+        )
         try await Self.report(plan, options, console: console, logger: logger)
     }
 

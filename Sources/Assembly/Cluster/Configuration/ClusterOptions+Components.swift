@@ -2,6 +2,7 @@ internal import APIServer
 internal import ArgumentParser
 internal import Controllers
 internal import Core
+internal import Glibc
 internal import Identity
 internal import Kubelet
 internal import KubernetesAPI
@@ -107,6 +108,24 @@ extension ClusterOptions {
             let remedy = "set kubelet.reservedSystemCPUs, or cpu in kubelet.systemReserved"
             throw BootstrapError(.badOption, "--cpu-manager-policy static needs reserved CPUs: \(remedy)")
         }
+        let memory = Int64(sysconf(Int32(_SC_PHYS_PAGES))) * Int64(sysconf(Int32(_SC_PAGESIZE)))
+        for (resource, capacity) in [("cpu", Int64(sysconf(Int32(_SC_NPROCESSORS_ONLN)))), ("memory", memory)] {
+            guard let reserved = kubelet.reserved[resource], reserved > Quantity(capacity) else { continue }
+            throw BootstrapError(
+                .badOption,
+                "--system-reserved and --kube-reserved take \(reserved) of \(resource), of only \(capacity)"
+            )
+        }
+    }
+
+    /// Throws unless the audit log, or the nearest of its directories that exists, can be written.
+    private func checkAuditLog() throws {
+        guard let path = self.audit?.path, path != "-", self.givenFlags["--audit-log-path"] != nil else { return }
+        var place = path
+        while !Files.exists(place), place != "/" { place = Files.parent(place) }
+        let isDirectory = access(place + "/.", F_OK) == 0
+        guard isDirectory == (place == path) || access(place, W_OK) != 0 else { return }
+        throw BootstrapError(.badOption, "--audit-log-path \(path): no file can be written there")
     }
 
     /// Throws for the first setting of a component that is wrong, or names a file that cannot be used.
@@ -118,6 +137,7 @@ extension ClusterOptions {
         guard !self.isWorker else { return }
         _ = try SchedulerSettings(self)
         _ = try self.nodeLifecycle()
+        try self.checkAuditLog()
         let unused = RenewableCertificate(chainPEM: "", privateKeyPEM: "")
         var server = APIServer.Configuration(tls: TLSServerConfiguration(certificate: unused))
         try self.apply(to: &server)

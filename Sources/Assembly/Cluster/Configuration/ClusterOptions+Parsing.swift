@@ -23,6 +23,8 @@ extension ClusterOptions {
         self.isInKubeadmCluster = flags["--kubeadm-cluster"] == "true"
         self.localNodes = try local.shape(families: self.families)
         try node.network.apply(to: &self)
+        self.addOns = try node.addOns.addOns(in: self)
+        self.proxyPorts = node.proxy.ports(in: self)
         try node.store.apply(to: &self)
         try node.runtime.apply(to: &self)
         self.marks = try node.marks.marks(isWorker: self.isWorker)
@@ -42,9 +44,12 @@ extension ClusterOptions {
         }
         guard self.role == .single else { return }
         let isRouted = ![.auto, .external].contains(self.networkBackend) && self.localNodes == nil
+        let (timing, usual) = (self.localNodes == nil ? self.storeTiming : .cluster, StoreTiming.cluster)
         let unused = [
             ("--control-plane-endpoint", self.endpoint != nil), ("--control-plane-vip", self.virtualIP != nil),
             ("--network-backend", isRouted),
+            ("--heartbeat-interval", timing.heartbeatMilliseconds != usual.heartbeatMilliseconds),
+            ("--election-timeout", timing.electionMilliseconds != usual.electionMilliseconds),
         ]
         for (flag, isSet) in unused where isSet {
             let value = self.givenFlags[flag] ?? ""

@@ -1,9 +1,9 @@
 extension Setting {
-    private typealias Row = (path: String, flag: String, form: Form)
+    typealias Row = (path: String, flag: String, form: Form)
 
     /// All settings, in the order in which they are documented.
     static let all: [Setting] =
-        Self.machine + Self.network + Self.addOns + Self.store + Self.server + Self.controllers + Self.kubelet
+        Self.machine + Self.network + AddOns.settings + Self.store + Self.server + Self.controllers + Self.kubelet
 
     /// The flags of components that are the same as a flag of `martlet up`.
     static let equivalents: [String: String] = {
@@ -58,7 +58,7 @@ extension Setting {
             ].map(Component.kubelet.flag)
     )
 
-    private static func section(_ scope: Scope, of component: Component? = nil, _ rows: [Row]) -> [Setting] {
+    static func section(_ scope: Scope, of component: Component? = nil, _ rows: [Row]) -> [Setting] {
         rows.map {
             Setting(path: $0.path, flag: component?.flag($0.flag) ?? "--\($0.flag)", form: $0.form, scope: scope)
         }
@@ -100,32 +100,19 @@ extension Setting {
                 ("networking.backend", "network-backend", .choice(["auto", "routes", "vxlan", "wireguard", "none"])),
                 ("networking.adminNetworkPolicy", "admin-network-policy", .flag),
             ]
-        ) + Self.section(.node, [("networking.dnsPort", "dns-port", .number)])
+        )
+        + Self.section(
+            .node,
+            [
+                ("proxy.healthzPort", "proxy-healthz-port", .number),
+                ("proxy.metricsPort", "proxy-metrics-port", .number),
+            ]
+        )
         + Self.section(
             .allControlPlanes,
             [
                 ("controlPlane.endpoint", "control-plane-endpoint", .text),
                 ("controlPlane.virtualIP", "control-plane-vip", .text),
-            ]
-        )
-
-    private static let addOns =
-        Self.section(
-            .cluster,
-            [
-                ("volumes.local", "local-volumes", .flag),
-                ("volumes.snapshots", "volume-snapshots", .flag),
-                ("ingress.enabled", "ingress", .flag),
-                ("ingress.httpPort", "ingress-http-port", .number),
-                ("ingress.httpsPort", "ingress-https-port", .number),
-            ]
-        )
-        + Self.section(
-            .allControlPlanes,
-            [
-                ("ingress.nodeSelector", "ingress-node-selector", .text),
-                ("loadBalancers.enabled", "load-balancers", .flag),
-                ("loadBalancers.pool", "load-balancer-pool", .list),
             ]
         )
 
@@ -135,6 +122,8 @@ extension Setting {
             .allControlPlanes,
             [
                 ("store.quotaBytes", "quota-backend-bytes", .number),
+                ("store.heartbeatIntervalMilliseconds", "heartbeat-interval", .number),
+                ("store.electionTimeoutMilliseconds", "election-timeout", .number),
                 ("store.etcd.servers", "etcd-servers", .list),
                 ("store.etcd.caFile", "etcd-cafile", .path),
                 ("store.etcd.certFile", "etcd-certfile", .path),

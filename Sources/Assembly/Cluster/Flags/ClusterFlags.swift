@@ -2,7 +2,7 @@ internal import ArgumentParser
 internal import Core
 internal import KubernetesAPI
 
-/// The flags that say which cluster is meant: the same for all commands that work on one.
+/// The flags of a node's directories, addresses and ports, and of the cluster's ranges and defaults.
 package struct ClusterFlags: ParsableArguments {
     /// The flags' second names, most of them kubeadm's.
     static let aliases: [String: String] = [
@@ -10,9 +10,8 @@ package struct ClusterFlags: ParsableArguments {
         "--apiserver-bind-port": "--secure-port", "--service-dns-domain": "--cluster-domain",
     ]
 
-    /// The path of the node's data directory.
     @Option(help: "Directory for persistent data, which must survive a reboot.")
-    package var dataDir = SettingsFile.dataDirectory
+    var dataDir = SettingsFile.dataDirectory
 
     @Option(help: "Directory for runtime state: sockets, sandboxes and the log.")
     var stateDir = SettingsFile.stateDirectory
@@ -44,9 +43,6 @@ package struct ClusterFlags: ParsableArguments {
     @Option(help: "The kubelet's port.")
     var kubeletPort = 10250
 
-    @Option(help: "The DNS server's port.")
-    var dnsPort = 10053
-
     @Option(
         name: [.long, .customLong("pod-network-cidr")],
         help: """
@@ -64,12 +60,6 @@ package struct ClusterFlags: ParsableArguments {
 
     @Option(help: "Apply the RuntimeDefault seccomp profile to containers without one: true or false.")
     var seccompDefault = true
-
-    @Option(help: "Provision claims as directories on their nodes, by a default StorageClass: true or false.")
-    var localVolumes = true
-
-    @Option(help: "Install the VolumeSnapshot CRDs and a class for local volumes: true or false.")
-    var volumeSnapshots = false
 
     @Option(help: "Install the AdminNetworkPolicy and BaselineAdminNetworkPolicy CRDs and enforce them: true or false.")
     var adminNetworkPolicy = false
@@ -94,8 +84,6 @@ package struct ClusterFlags: ParsableArguments {
     @Option(help: "Preflight checks to ignore, separated by commas, or `all`.")
     var ignorePreflightErrors = ""
 
-    @OptionGroup var ingress: IngressFlags
-    @OptionGroup var balancers: LoadBalancerFlags
     @OptionGroup var cloud: CloudProviderFlag
     @OptionGroup var features: FeatureGateFlags
 
@@ -119,8 +107,7 @@ package struct ClusterFlags: ParsableArguments {
         options.registryConfigPath = self.registryConfigPath
         for (flag, port) in [
             ("--secure-port", self.securePort), ("--store-port", self.storePort),
-            ("--kubelet-port", self.kubeletPort), ("--dns-port", self.dnsPort),
-            ("--store-peer-port", self.storePeerPort),
+            ("--kubelet-port", self.kubeletPort), ("--store-peer-port", self.storePeerPort),
         ] where !(1...65_535).contains(port) {
             throw BootstrapError(.badOption, "\(flag) \(port) is not a valid port")
         }
@@ -129,24 +116,16 @@ package struct ClusterFlags: ParsableArguments {
         options.storePeerPort = self.storePeerPort
         options.ignoredChecks = Set(self.ignorePreflightErrors.lowercased().split(separator: ",").map(String.init))
         options.kubeletPort = self.kubeletPort
-        options.dnsPort = self.dnsPort
         if let problem = NameRules.dnsSubdomain(self.clusterDomain.lowercased()).first {
             throw BootstrapError(.badOption, "--cluster-domain \(self.clusterDomain): \(problem)")
         }
         options.domain = self.clusterDomain
-        try self.balancers.apply(to: &options)
         guard self.podMaxPids == -1 || self.podMaxPids > 0 else {
             throw BootstrapError(.badOption, "--pod-max-pids \(self.podMaxPids) is neither a number above 0 nor -1")
         }
-        try self.ingress.apply(to: &options)
-        options.hasLocalVolumes = self.localVolumes
-        options.installsSnapshotDefinitions = self.volumeSnapshots
         options.hasAdminNetworkPolicy = self.adminNetworkPolicy
         options.seccompDefault = self.seccompDefault
         options.podProcessesMax = self.podMaxPids
-        guard self.schedulerConfig.first ?? "/" == "/" else {
-            throw BootstrapError(.badOption, "--scheduler-config \(self.schedulerConfig) is not an absolute path")
-        }
         options.schedulerConfigPath = self.schedulerConfig
         guard self.terminatedPodGcThreshold >= 0 else {
             let text = "--terminated-pod-gc-threshold \(self.terminatedPodGcThreshold) is below 0"

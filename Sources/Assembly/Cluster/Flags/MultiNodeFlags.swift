@@ -42,9 +42,6 @@ struct MultiNodeFlags: ParsableArguments {
                     "--control-plane-vip \(text) is not a free IP of the cluster's families"
                 )
             }
-            guard options.loadBalancerPool?.contains(address) != true else {
-                throw BootstrapError(.badOption, "--control-plane-vip \(text) lies in --load-balancer-pool")
-            }
             return address
         }
         if options.role == .controlPlane, options.endpoint == nil {

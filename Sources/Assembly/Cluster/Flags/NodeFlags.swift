@@ -18,6 +18,8 @@ package struct NodeFlags: ParsableArguments {
     @OptionGroup(title: "Node and cluster") var cluster: ClusterFlags
     @OptionGroup(title: "Labels and taints") var marks: NodeMarks.Flags
     @OptionGroup(title: "Several nodes") var network: MultiNodeFlags
+    @OptionGroup var addOns: AddOns.Flags
+    @OptionGroup(title: "Service proxy") var proxy: ProxyPorts.Flags
     @OptionGroup(title: "Store") var store: StoreFlags
     @OptionGroup(title: "Container runtime") var runtime: RuntimeFlags
     @OptionGroup(title: "Admission") var admission: AdmissionFlags
@@ -34,9 +36,20 @@ struct StoreFlags: ParsableArguments {
     @OptionGroup var etcd: ExternalStore.Flags
     @Option(help: "Size of the built-in store in bytes, above which writes are refused; by default 2 GiB.")
     var quotaBackendBytes: Int?
+    @Option(help: "Raft heartbeat interval of the built-in store, in milliseconds.")
+    var heartbeatInterval = StoreTiming.cluster.heartbeatMilliseconds
+    @Option(help: "Raft election timeout of the built-in store, in milliseconds. Raise it for slow links or disks.")
+    var electionTimeout = StoreTiming.cluster.electionMilliseconds
 
     func apply(to options: inout ClusterOptions) throws {
         options.externalStore = try self.etcd.store()
+        options.storeTiming = try StoreTiming(heartbeat: self.heartbeatInterval, election: self.electionTimeout)
+        guard options.externalStore == nil || options.storeTiming == .cluster else {
+            throw BootstrapError(
+                .badOption,
+                "--heartbeat-interval and --election-timeout are for the built-in store, not for --etcd-servers"
+            )
+        }
         guard let quota = self.quotaBackendBytes else { return }
         guard options.externalStore == nil else {
             throw BootstrapError(.badOption, "--quota-backend-bytes is for the built-in store, not for --etcd-servers")

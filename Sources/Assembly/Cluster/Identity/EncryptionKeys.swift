@@ -12,9 +12,10 @@ package enum EncryptionKeys {
     static func prepare(_ path: String, for store: any KeyValueStore) async throws {
         guard try KeyFile.read(path) == nil else { return }
         if let sealed = try await EncryptionFile.firstSealed(in: store) {
+            let name = sealed.origin.joined(separator: ":")
             throw BootstrapError(
                 .file,
-                "\(path) is missing, and with it the key \(sealed.by), without which \(sealed.key) and other "
+                "\(path) is missing, and with it the key \(name), without which \(sealed.key) and other "
                     + "secrets in the store cannot be read: put the file back from a backup. If there is none, "
                     + "`martlet secrets init --data-dir \(Files.parent(Files.parent(path)))` makes new keys; "
                     + "secrets encrypted with the old ones can then only be deleted"
@@ -29,23 +30,17 @@ package enum EncryptionKeys {
         guard record.lines.first != userPath else { return }
         let (former, active) = (record.lines.first ?? layout.encryption, userPath ?? layout.encryption)
         let known = try Self.names(in: active)
-        var page = try await store.list(start: APIServer.keys.start, end: APIServer.keys.end, limit: 500, revision: 0)
-        while let last = page.values.last {
-            for value in page.values {
-                // An encrypted value begins with k8s:enc:PROVIDER:VERSION:NAME:.
-                let parts = String(decoding: value.value.prefix(200), as: UTF8.self).split(separator: ":")
-                guard parts.count > 5, parts.starts(with: ["k8s", "enc"]) else { continue }
-                let key = String(decoding: value.key, as: UTF8.self)
-                // The cluster's own file is only for Secrets.
-                if known.contains(String(parts[4])), userPath != nil || key.hasPrefix("/registry/secrets/") { continue }
-                throw BootstrapError(
-                    .badOption,
-                    "\(key) is encrypted with the key \(parts[4]), which \(active) does not have for it: keep "
-                        + "\(former), or copy its \(parts[2]) provider into that file, after the others"
-                )
-            }
-            guard page.more else { break }
-            page = try await store.list(start: last.key + [0], end: APIServer.keys.end, limit: 500, revision: 0)
+        let unreadable = try await EncryptionFile.firstSealed(in: store) { sealed in
+            // The cluster's own file is only for Secrets.
+            let isCovered = userPath != nil || sealed.key.hasPrefix("/registry/secrets/")
+            return !isCovered || !known.contains(sealed.origin.last ?? "")
+        }
+        if let unreadable, let provider = unreadable.origin.first, let name = unreadable.origin.last {
+            throw BootstrapError(
+                .badOption,
+                "\(unreadable.key) is encrypted with the key \(name), which \(active) does not have for it: keep "
+                    + "\(former), or copy its \(provider) provider into that file, after the others"
+            )
         }
         try record.write([userPath].compactMap(\.self))
     }

@@ -42,7 +42,9 @@ package struct ClusterInitialization {
         configuration.adopt(options.flags, insteadOf: options.flags)
         try configuration.save()
         do {
-            try await BackgroundProcess(layout: layout, console: console).start(options.upArguments)
+            try await BackgroundProcess(layout: layout, console: console).start(
+                options.upArguments(asVerboseAs: CommandLine.arguments)
+            )
         } catch {
             guard ProcessLock.holder(path: layout.pidFile) == nil else { throw error }
             try saved.write(former.flags)

@@ -15,7 +15,7 @@ extension ClusterOptions {
         ReservedNames(
             serverNames: self.sharedServerNames + (self.isWorker ? [] : self.ownNames),
             ranges: self.podRanges + self.serviceRanges,
-            pool: self.loadBalancerPool
+            pool: self.addOns.balancer.pool
         )
     }
 
@@ -28,7 +28,7 @@ extension ClusterOptions {
         var cluster = self
         cluster.endpoint = flags["--control-plane-endpoint"].flatMap { ControlPlaneEndpoint(argument: $0) }
         cluster.extraServerNames = list("--apiserver-cert-extra-sans") + list("--control-plane-vip")
-        cluster.loadBalancerPool = AddressPool(list("--load-balancer-pool"))
+        cluster.addOns.balancer.pool = AddressPool(list("--load-balancer-pool"))
         for name in self.ownNames {
             guard let objection = cluster.reservedNames.objection(to: name) else { continue }
             let flag = name == self.nodeName ? "--node-name" : "--node-ip"

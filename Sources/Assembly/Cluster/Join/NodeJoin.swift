@@ -90,7 +90,9 @@ package struct NodeJoin {
                     .bootstrap(at: endpoint, token: token, authorityPEM: info.authorityPEM)
             }
         }
-        try await BackgroundProcess(layout: layout, console: console).start(options.upArguments)
+        try await BackgroundProcess(layout: layout, console: console).start(
+            options.upArguments(asVerboseAs: CommandLine.arguments)
+        )
     }
 
     /// The machine's options before it knows the cluster's.

@@ -22,7 +22,6 @@ extension ClusterOptions {
             "--store-peer-port": "\(self.storePeerPort)",
             "--ignore-preflight-errors": self.ignoredChecks.sorted().joined(separator: ","),
             "--kubelet-port": "\(self.kubeletPort)",
-            "--dns-port": "\(self.dnsPort)",
             "--pod-cidr": FamilyList.text(self.podRanges),
             "--service-cidr": FamilyList.text(self.serviceRanges),
             "--cluster-domain": self.domain,
@@ -39,15 +38,8 @@ extension ClusterOptions {
             "--skip-phases": self.skippedPhases.map(\.rawValue).sorted().joined(separator: ","),
         ]
         var flags = self.givenFlags.merging(always) { $1 }
-        flags["--load-balancers"] = self.hasLoadBalancers ? nil : "false"
-        flags["--load-balancer-pool"] = self.loadBalancerPool?.description
+        for (flag, value) in self.addOns.all.flatMap(\.flags) { flags[flag] = value }
         flags["--cloud-provider"] = self.hasCloudProvider ? "external" : nil
-        flags["--local-volumes"] = self.hasLocalVolumes ? nil : "false"
-        flags["--ingress"] = self.hasIngress ? nil : "false"
-        flags["--ingress-http-port"] = self.ingressHTTPPort == 80 ? nil : "\(self.ingressHTTPPort)"
-        flags["--ingress-https-port"] = self.ingressHTTPSPort == 443 ? nil : "\(self.ingressHTTPSPort)"
-        flags["--ingress-node-selector"] = self.ingressNodes.isEverything ? nil : self.ingressNodes.description
-        flags["--volume-snapshots"] = self.installsSnapshotDefinitions ? "true" : nil
         flags["--admin-network-policy"] = self.hasAdminNetworkPolicy ? "true" : nil
         flags["--has-store"] = self.hasStore ? "true" : nil
         flags["--kubeadm-cluster"] = self.isInKubeadmCluster ? "true" : nil
@@ -74,4 +66,9 @@ extension ClusterOptions {
 
     /// The arguments that start a node whose flags are saved.
     var upArguments: [String] { ["up", "--data-dir", self.dataDirectory] }
+
+    /// The same arguments, with the `--verbose` flags of another command line.
+    func upArguments(asVerboseAs arguments: [String]) -> [String] {
+        self.upArguments + arguments.filter { $0 == "--verbose" || $0.hasPrefix("-v") }
+    }
 }

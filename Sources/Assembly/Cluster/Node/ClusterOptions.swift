@@ -33,8 +33,8 @@ package struct ClusterOptions: Hashable, Sendable {
     var storePeerPort = 2380
     /// The kubelet's port.
     package var kubeletPort = 10250
-    /// The port where the cluster's DNS server listens; pods reach it through its service.
-    package var dnsPort = 10053
+    /// The ports of the service proxy's health and metrics endpoints.
+    var proxyPorts = ProxyPorts()
     /// The addresses of pods, of the primary IP family.
     package var podRange: CIDR
     /// The addresses of services, of the primary IP family.
@@ -54,18 +54,8 @@ package struct ClusterOptions: Hashable, Sendable {
     package var terminatedPodThreshold = 1000
     /// The scheduler's KubeSchedulerConfiguration file; empty for the defaults.
     package var schedulerConfigPath = ""
-    /// True if claims get volumes on demand, as directories on their nodes.
-    var hasLocalVolumes = true
-    /// True if Ingresses and Gateways are served.
-    var hasIngress = true
-    /// The nodes' port for Ingresses without TLS.
-    var ingressHTTPPort = 80
-    /// The nodes' port for Ingresses with TLS.
-    var ingressHTTPSPort = 443
-    /// The nodes that serve ingress, and that therefore get the private keys of its certificates.
-    var ingressNodes = LabelSelector.everything
-    /// True if the definitions of VolumeSnapshots are made at the start.
-    var installsSnapshotDefinitions = false
+    /// The settings of DNS, volumes, ingress and load balancers.
+    var addOns = AddOns()
     /// True if the definitions of AdminNetworkPolicies are made at the start, and nodes enforce them.
     var hasAdminNetworkPolicy = false
     /// True if the store is to recover from a corrupt log by discarding everything after the damage.
@@ -86,6 +76,8 @@ package struct ClusterOptions: Hashable, Sendable {
     var externalStore: ExternalStore?
     /// The size of the built-in store above which writes are refused; nil for the store's default.
     var storeQuotaBytes: Int?
+    /// The Raft timing of the built-in store. A new leader is there within one to two election timeouts.
+    var storeTiming = StoreTiming.cluster
     /// The container runtime that takes the place of the built-in one, if any.
     var externalRuntime: ExternalRuntime?
     /// The OCI runtime that the built-in runtime calls; nil to let it choose.
@@ -102,10 +94,6 @@ package struct ClusterOptions: Hashable, Sendable {
     var isSecondNodeAddressFixed = false
     /// True if a cloud controller manager initializes the node.
     var hasCloudProvider = false
-    /// False if Services of type LoadBalancer are left to others' controllers.
-    var hasLoadBalancers = true
-    /// The addresses of load balancers; nil for the nodes' own.
-    var loadBalancerPool: AddressPool?
     /// The pod network between nodes.
     var networkBackend = PodRouter.Backend.auto
     /// The node's pod CIDRs, once the control plane has assigned them.

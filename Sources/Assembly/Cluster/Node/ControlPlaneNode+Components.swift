@@ -1,7 +1,6 @@
 internal import Controllers
 internal import Core
 internal import Identity
-internal import Ingress
 internal import Kubelet
 internal import KubernetesAPI
 internal import KubernetesClient
@@ -11,18 +10,15 @@ internal import Scheduler
 extension ControlPlaneNode {
     /// The components of the controllers' process, by name.
     var controllers: [NodeComponents.Component] {
-        var components: [NodeComponents.Component] = [
-            ("controller-manager", self.runControllerManager), ("scheduler", self.runScheduler),
-        ]
-        if self.options.hasIngress { components.append(("ingress-controller", self.runIngressController)) }
-        return components
+        [("controller-manager", self.runControllerManager), ("scheduler", self.runScheduler)]
+            + self.options.addOns.all.flatMap { $0.components(on: self) }
     }
 
     /// The components beside the store and the API server in their process, by name.
     var maintenanceComponents: [NodeComponents.Component] {
         var components: [NodeComponents.Component] = [
             ("certificate-renewal", { await CertificateRenewal(self.identity).run(clock: self.clock) }),
-            ("upkeep", self.reconcileDefaultObjects),
+            ("default-objects", self.reconcileDefaultObjects),
         ]
         if self.options.isMultiNode { components.append(("membership", self.keepMembership)) }
         if self.options.isMultiNode, self.options.externalStore != nil {
@@ -62,7 +58,7 @@ extension ControlPlaneNode {
 
     /// The name in leader elections; nil where there can be no other candidate. One process at a time runs a node, so
     /// that after a restart it takes its own lease over without waiting.
-    private var candidate: String? { self.options.isMultiNode ? self.options.nodeName : nil }
+    var candidate: String? { self.options.isMultiNode ? self.options.nodeName : nil }
 
     /// Stands for election again after losing the lease, which is no failure of this control plane.
     static func campaign(_ logger: Logger, _ run: () async throws -> Void) async throws {
@@ -97,18 +93,9 @@ extension ControlPlaneNode {
             let approver = KubeletServingApprover(reserved: self.options.reservedNames)
             configuration.additionalControllers = [BootstrapSigner(), TokenCleaner(), approver]
         }
-        configuration.additionalControllers.append(BalancerAddressController(self.options.balancerSupply))
-        if self.options.hasLocalVolumes { configuration.additionalControllers += LocalVolumeControllers.all }
+        configuration.additionalControllers += self.options.addOns.all.flatMap { $0.controllers(self.options) }
         configuration.leaderElectionIdentity = self.candidate
         try await Self.campaign(logger, ControllerManager(configuration).run)
-    }
-
-    private func runIngressController() async throws {
-        let (ports, logger) = (self.options.ingressPorts, self.logger.of("ingress-controller"))
-        let client = try self.client(.ingressController)
-        var controller = IngressController(ports: ports, client: client, clock: self.clock, logger: logger)
-        controller.leaderElectionIdentity = self.candidate
-        try await Self.campaign(logger) { try await controller.run(seed: .random(in: 0...UInt64.max)) }
     }
 
     private func runScheduler() async throws {

@@ -24,19 +24,17 @@ extension ControlPlaneNode {
         let logger = self.logger.of("store")
         let files = CertificateFiles(logger)
         async let _ = files.run()
-        var client: EtcdStore?
         try await external.run(files, logger: logger) { etcd in
-            client = etcd
             try await self.console.step("external etcd") { try await self.claim(etcd, of: external, logger: logger) }
             try await self.prepareEncryption(for: etcd)
-        } _: { store in
-            try await withThrowingTaskGroup(of: Void.self) { [client] group in
+        } _: { store, etcd in
+            try await withThrowingTaskGroup(of: Void.self) { group in
                 group.addPart("API server") { try await body(store) }
                 // An etcd that was emptied or replaced must not be hidden by the cache.
                 group.addPart("external etcd") {
-                    while let client {
+                    while true {
                         try await self.clock.tick(every: .seconds(10))
-                        try await self.claim(client, of: external, logger: logger)
+                        try await self.claim(etcd, of: external, logger: logger)
                     }
                 }
                 defer { group.cancelAll() }

@@ -11,43 +11,40 @@ extension ControlPlaneNode {
     /// looks after its own objects, the proxy after its rules, the runtime after the links of pods, and
     /// `CertificateRenewal` after keys and the kubeconfig.
     func reconcileDefaultObjects() async throws {
-        let informers = SharedInformers(self.ownClient, logger: self.logger.of("upkeep"))
-        let caches = try DefaultObjects.Caches(informers, ingressNodes: self.options.ingressNodes)
-        let joinObjects = self.options.endpoint.map {
-            JoinObjects(options: self.options, endpoint: $0, authorityPEM: self.identity.authority.certificatePEM)
+        let informers = SharedInformers(self.ownClient, logger: self.logger.of("default-objects"))
+        var keepers = try self.keepers(informers)
+        if let endpoint = self.options.endpoint {
+            let authorityPEM = self.identity.authority.certificatePEM
+            let objects = JoinObjects(options: self.options, endpoint: endpoint, authorityPEM: authorityPEM)
+            keepers += try objects.keepers(informers).map(self.asLeader)
         }
-        let keepers = try joinObjects?.keepers(informers) ?? []
-        let interval = joinObjects == nil ? NodeComponents.reconcileInterval : NodeComponents.followInterval
+        let interval = self.options.endpoint == nil ? NodeComponents.reconcileInterval : NodeComponents.followInterval
         try await informers.run(passingEvery: interval) {
-            await self.restore(caches: caches)
-            for keep in keepers where self.isLeader { await Self.attempt(self.logger, keep) }
+            for keep in keepers { await Self.attempt(self.logger, keep) }
         }
     }
 
-    /// Brings back what is missing or changed by now. What cannot be brought back keeps nothing else from it.
-    func restore(caches: DefaultObjects.Caches? = nil) async {
-        await Self.attempt(self.logger) {
-            try await PolicyObjects(options: self.options).keep(self.ownClient, caches: caches?.policy)
+    /// Makes the objects that are missing at the start, before the node needs them.
+    func installDefaultObjects() async throws {
+        for keep in try self.keepers(nil) { await Self.attempt(self.logger, keep) }
+        for addOn in self.options.addOns.all { await Self.attempt(self.logger) { try await addOn.install(on: self) } }
+    }
+
+    /// The passes over the cluster's own objects. They are separate so that one that fails does not hold up the others.
+    private func keepers(_ informers: SharedInformers?) throws -> [AddOn.Keeper] {
+        let caches = try informers.map(PolicyObjects.Caches.init)
+        let policies: AddOn.Keeper = {
+            try await PolicyObjects(options: self.options).keep(self.ownClient, caches: caches)
             guard self.isLeader, let caches else { return }
-            try await PolicyObjects.retireFormerRole(self.ownClient, caches: caches.policy)
+            try await PolicyObjects.retireFormerRole(self.ownClient, caches: caches)
         }
-        guard self.isLeader else { return }
-        await Self.attempt(self.logger) {
-            try await DefaultObjects(options: self.options).keep(self.ownClient, caches: caches)
-        }
-        if self.options.hasIngress {
-            await Self.attempt(self.logger) {
-                try await IngressObjects.keep(self.ownClient, nodes: self.options.ingressNodes, caches: caches?.ingress)
-            }
-        }
-        guard self.options.hasLocalVolumes else { return }
-        await Self.attempt(self.logger) { try await StorageObjects.keep(self.ownClient, caches: caches?.storage) }
+        let bindings: AddOn.Keeper = { try await DefaultObjects.keepBindings(self.ownClient, cache: caches?.bindings) }
+        let addOns = try self.options.addOns.all.compactMap { try $0.keeper(on: self, informers: informers) }
+        return [policies] + ([bindings] + addOns).map(self.asLeader)
     }
 
-    /// Only at the start: they are the user's to replace, and nothing watches them.
-    func installSnapshotDefinitions() async {
-        guard self.options.installsSnapshotDefinitions else { return }
-        await Self.attempt(self.logger) { try await SnapshotDefinitions.install(self.ownClient, clock: self.clock) }
+    private func asLeader(_ keep: @escaping AddOn.Keeper) -> AddOn.Keeper {
+        { if self.isLeader { try await keep() } }
     }
 
     /// After a restore or a recovery the leader may be a control plane that is no more; its Lease need not run out.

@@ -149,8 +149,7 @@ extension StoreClusterConfiguration {
         )
         // A cluster that is restored at the same address must not be taken for the old one by its members.
         self.token = BootstrapToken().text
-        // A new leader within 0.6 to 1.2 s. With pre-vote, a member that was merely slow disturbs nobody.
-        self.electionTimeout = .milliseconds(600)
+        identity.options.storeTiming.apply(to: &self)
         self.tls = identity.storeTLS(showing: .store)
     }
 }

@@ -67,8 +67,7 @@ final class ControlPlaneNode: Sendable {
             group.addTask { for await _ in served { return } }
             // That it serves: the control plane itself ends only by an error.
             try await group.next()
-            await self.restore()
-            await self.installSnapshotDefinitions()
+            try await self.installDefaultObjects()
             await self.installAdminPolicyDefinitions()
             await self.releaseLeasesOfFormerMembers()
             for (name, run) in self.maintenanceComponents { group.addTask { try await self.supervise(name, run) } }

@@ -4,54 +4,14 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Wire
 
-/// The service of the cluster's DNS server, which is this process, and who may join the cluster. All else that a
-/// cluster has from its first moment the API server makes itself.
-struct DefaultObjects: Sendable {
-    /// Informers of the objects: one that is right in its cache costs the API server no request.
-    struct Caches: Sendable {
-        let bindings: Informer<RBACV1.ClusterRoleBinding>
-        let policy: PolicyObjects.Caches
-        let service: Informer<CoreV1.Service>
-        let slice: Informer<DiscoveryV1.EndpointSlice>
-        let storage: StorageObjects.Caches
-        let ingress: IngressObjects.Caches
-
-        init(_ informers: SharedInformers, ingressNodes: LabelSelector) throws {
-            self.bindings = try informers.informer()
-            self.ingress = try IngressObjects.Caches(informers, nodes: ingressNodes)
-            self.storage = try StorageObjects.Caches(informers)
-            self.policy = try PolicyObjects.Caches(informers)
-            self.service = try informers.informer(namespace: "kube-system", fieldSelector: "metadata.name=kube-dns")
-            self.slice = try informers.informer(namespace: "kube-system", fieldSelector: "metadata.name=kube-dns")
-        }
-    }
-
+/// The bindings that say who may join the cluster, and the way in which the cluster keeps objects of its own. All else
+/// that a cluster has from its first moment comes from the API server or from an `AddOn`.
+enum DefaultObjects {
     static let autoupdate = "rbac.authorization.kubernetes.io/autoupdate"
 
-    let options: ClusterOptions
-
-    /// Makes what is missing, and corrects what was changed.
-    func keep(_ client: KubernetesClient, caches: Caches?) async throws {
-        for binding in Self.bindings { try await Self.keep(binding: binding, client, cache: caches?.bindings) }
-        guard !self.options.skippedPhases.contains(.dns) else { return }
-        let (service, slice) = (self.dnsService, self.dnsSlice)
-        let kept = try await Self.keep(service, client, cache: caches?.service) { found in
-            // With a selector it has been given other endpoints.
-            guard found.spec.selector.isEmpty else { return found }
-            guard found.spec.clusterIP == service.spec.clusterIP else { return nil }
-            guard !Self.areSame(found.spec.ports, service.spec.ports) else { return found }
-            var right = found
-            right.spec.ports = service.spec.ports
-            return right
-        }
-        guard kept.spec.selector.isEmpty else { return }
-        try await Self.keep(slice, client, cache: caches?.slice) { found in
-            var right = found
-            right.metadata.labels.merge(slice.metadata.labels) { $1 }
-            right.endpoints = slice.endpoints
-            right.ports = slice.ports
-            return right
-        }
+    /// Makes the bindings that are missing, and corrects those that were changed.
+    static func keepBindings(_ client: KubernetesClient, cache: Informer<RBACV1.ClusterRoleBinding>?) async throws {
+        for binding in Self.bindings { try await Self.keep(binding: binding, client, cache: cache) }
     }
 
     /// Makes a binding, or gives it back its role and subjects.
@@ -96,14 +56,6 @@ struct DefaultObjects: Sendable {
         return try await client.create(wanted)
     }
 
-    /// True if two port lists are equal apart from the API server's defaults.
-    private static func areSame(_ found: [CoreV1.ServicePort], _ wanted: [CoreV1.ServicePort]) -> Bool {
-        found.elementsEqual(wanted) { found, wanted in
-            found.name == wanted.name && found.protocol == wanted.protocol && found.port == wanted.port
-                && found.targetPort.intVal == wanted.targetPort.intVal
-        }
-    }
-
     /// The ClusterRoleBindings that let joining machines, and nodes for themselves, request kubelet certificates and
     /// have them approved, and that give the API server access to kubelets that are not Martlet's.
     private static var bindings: [RBACV1.ClusterRoleBinding] {
@@ -123,53 +75,6 @@ struct DefaultObjects: Sendable {
         }
     }
 
-    private var dnsService: CoreV1.Service {
-        var service = CoreV1.Service()
-        service.metadata.namespace = "kube-system"
-        service.metadata.name = "kube-dns"
-        service.metadata.labels = [
-            "k8s-app": "kube-dns", "kubernetes.io/cluster-service": "true", "kubernetes.io/name": "CoreDNS",
-        ]
-        service.spec.clusterIP = self.options.dnsServiceAddress
-        service.spec.type = "ClusterIP"
-        service.spec.ports = [
-            Self.port("dns", transport: "UDP", number: 53, target: self.options.dnsPort),
-            Self.port("dns-tcp", transport: "TCP", number: 53, target: self.options.dnsPort),
-        ]
-        return service
-    }
-
-    /// The service has no selector: this process is its only endpoint.
-    var dnsSlice: DiscoveryV1.EndpointSlice {
-        DiscoveryV1.EndpointSlice {
-            $0.metadata.namespace = "kube-system"
-            $0.metadata.name = "kube-dns"
-            $0.metadata.labels = [DiscoveryV1.EndpointSlice.serviceNameLabel: "kube-dns"]
-            $0.addressType = self.options.serviceRange.family.rawValue
-            $0.ports = [("dns", "UDP"), ("dns-tcp", "TCP")].map { name, transport in
-                DiscoveryV1.EndpointPort {
-                    $0.name = name
-                    $0.protocol = transport
-                    $0.port = Int32(self.options.dnsPort)
-                }
-            }
-            $0.endpoints = [
-                DiscoveryV1.Endpoint {
-                    $0.addresses = [self.options.nodeAddress]
-                    $0.conditions.ready = true
-                }
-            ]
-        }
-    }
-
-    private static func port(_ name: String, transport: String, number: Int, target: Int) -> CoreV1.ServicePort {
-        var port = CoreV1.ServicePort()
-        port.name = name
-        port.protocol = transport
-        port.port = Int32(number)
-        port.targetPort.intVal = Int32(target)
-        return port
-    }
 }
 
 extension RBACV1.RoleRef {

@@ -7,9 +7,6 @@ internal import Wire
 
 /// A container runtime such as containerd, which the kubelet uses in place of the built-in one.
 struct ExternalRuntime: Hashable, Sendable {
-    /// The annotation in which kubelets note a pod's `terminationGracePeriodSeconds`.
-    private static let gracePeriodKey = "io.kubernetes.pod.terminationGracePeriod"
-
     /// The path of its CRI socket.
     let socket: String
 
@@ -32,13 +29,17 @@ struct ExternalRuntime: Hashable, Sendable {
             let pods = try await withStepTimeout("its answer") {
                 try await client.call(CRI.RuntimeService.listPodSandbox, CRI.ListPodSandboxRequest()).items
             }
-            if !removes { try await Self.stopContainers(client) }
-            for pod in pods {
-                let stop = CRI.StopPodSandboxRequest { $0.podSandboxId = pod.id }
-                _ = try await client.call(CRI.RuntimeService.stopPodSandbox, stop)
-                guard removes else { continue }
-                let remove = CRI.RemovePodSandboxRequest { $0.podSandboxId = pod.id }
-                _ = try await client.call(CRI.RuntimeService.removePodSandbox, remove)
+            // The others may need the pods of kube-system while they stop.
+            for isSystem in [false, true] {
+                let batch = pods.filter { ($0.metadata.namespace == "kube-system") == isSystem }.map(\.id)
+                if !removes { try await Self.stopContainers(of: Set(batch), client) }
+                for pod in batch {
+                    let stop = CRI.StopPodSandboxRequest { $0.podSandboxId = pod }
+                    _ = try await client.call(CRI.RuntimeService.stopPodSandbox, stop)
+                    guard removes else { continue }
+                    let remove = CRI.RemovePodSandboxRequest { $0.podSandboxId = pod }
+                    _ = try await client.call(CRI.RuntimeService.removePodSandbox, remove)
+                }
             }
         } catch {
             failure = error
@@ -49,14 +50,14 @@ struct ExternalRuntime: Hashable, Sendable {
         }
     }
 
-    private static func stopContainers(_ client: GRPCClient) async throws {
+    private static func stopContainers(of pods: Set<String>, _ client: GRPCClient) async throws {
         let containers = try await client.call(CRI.RuntimeService.listContainers, CRI.ListContainersRequest())
             .containers
         try await withThrowingDiscardingTaskGroup { group in
-            for container in containers {
+            for container in containers where pods.contains(container.podSandboxId) {
                 let request = CRI.StopContainerRequest {
                     $0.containerId = container.id
-                    $0.timeout = container.annotations[Self.gracePeriodKey].flatMap { Int64($0) } ?? 30
+                    $0.timeout = RuntimeShutdown.graceSeconds(in: container.annotations)
                 }
                 group.addTask { _ = try await client.call(CRI.RuntimeService.stopContainer, request) }
             }

@@ -78,19 +78,19 @@ package struct ExternalStore: Hashable, Sendable {
         return tls
     }
 
-    /// Runs `body` with a client and with the cache that an API server reads from, and closes both however it ends.
+    /// Runs `body` with the cache that an API server reads from and the client below it, and then closes both.
     package func run(
         _ files: CertificateFiles,
         logger: Logger,
         preparing prepare: (EtcdStore) async throws -> Void = { _ in },
-        _ body: (any KeyValueStore) async throws -> Void
+        _ body: (any KeyValueStore, EtcdStore) async throws -> Void
     ) async throws {
         let etcd = try self.client(files, logger: logger)
         var failure: (any Error)?
         do {
             try await prepare(etcd)
             let store = CachedStore(etcd, start: APIServer.keys.start, end: APIServer.keys.end, logger: logger)
-            try await store.run { try await body(store) }
+            try await store.run { try await body(store, etcd) }
         } catch {
             failure = error
         }

@@ -1,14 +1,10 @@
 internal import APIServer
 internal import Core
-internal import DNS
-internal import DNSMessages
 internal import Identity
-internal import Ingress
 internal import Kubelet
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Linux
-internal import LocalVolumes
 internal import Logging
 internal import Proxy
 internal import Runtime
@@ -32,9 +28,9 @@ struct NodeComponents: Sendable {
     /// Makes the kubelet, with the certificates of this kind of node.
     let kubelet: @Sendable (inout Kubelet.Configuration, Logger) throws -> Kubelet
 
-    private var layout: ClusterLayout { ClusterLayout(self.options) }
-    private var clock: any WallClock { self.registration.clock }
-    private var logger: Logger { self.registration.logger }
+    var layout: ClusterLayout { ClusterLayout(self.options) }
+    var clock: any WallClock { self.registration.clock }
+    var logger: Logger { self.registration.logger }
 
     /// One life of the components, which ends when the node's address or pod CIDR changes. Containers outlive it.
     func run(didBecomeReady: @escaping @Sendable () -> Void) async throws {
@@ -49,9 +45,9 @@ struct NodeComponents: Sendable {
         var readiness = NodeReadiness(name: self.options.nodeName, client: self.registration.client, clock: self.clock)
         readiness.awaitsNetwork = self.options.hasExternalNetwork || self.options.externalRuntime != nil
         let last = try await readiness.formerReport()
-        if !self.options.hasIngress { try await self.options.haproxy.stop() }
+        let components = try await self.components()
         try await withThrowingTaskGroup(of: Void.self) { [readiness] group in
-            for (name, run) in self.all {
+            for (name, run) in components {
                 group.addTask { try await self.supervisor.run(name, logger: self.logger.of(name), run) }
             }
             group.addTask {
@@ -106,7 +102,7 @@ struct NodeComponents: Sendable {
         }
     }
 
-    private var all: [Component] {
+    private func components() async throws -> [Component] {
         // A CNI provider enforces NetworkPolicies itself.
         let attachments = self.options.hasExternalNetwork ? nil : AttachedPods(clock: self.clock)
         var all: [Component] = [("kubelet", self.runKubelet)]
@@ -115,16 +111,14 @@ struct NodeComponents: Sendable {
         }
         if let attachments { all.append(("network-policy", { try await self.runPolicyEnforcer(attachments) })) }
         if !self.options.skippedPhases.contains(.proxy) { all.append(("proxy", self.runProxy)) }
-        if !self.options.skippedPhases.contains(.dns) { all.append(("dns", self.runDNS)) }
-        if self.options.hasIngress, !self.options.isInKubeadmCluster { all.append(("ingress-proxy", self.runIngress)) }
-        // A control plane of kubeadm's has no provisioner for it.
-        if self.options.hasLocalVolumes, !self.options.isInKubeadmCluster {
-            all.append(("local-volumes", self.runVolumeDriver))
-        }
         if self.options.isMultiNode, !self.options.hasExternalNetwork {
             all.append(("pod-router", self.runPodRouter))
         }
-        return all + self.balancerComponents
+        // A control plane of kubeadm's has none of the add-ons' controllers and objects.
+        for addOn in self.options.addOns.all where !self.options.isInKubeadmCluster {
+            all += try await addOn.components(on: self)
+        }
+        return all
     }
 
     /// A Node that was deleted and made anew may have another pod CIDR, and another node its old one.
@@ -183,10 +177,10 @@ struct NodeComponents: Sendable {
             bridge: self.options.bridgeName
         )
         compiler.hasAdminPolicies = self.options.hasAdminNetworkPolicy
-        if !self.options.skippedPhases.contains(.dns), let service = IPAddress(self.options.dnsServiceAddress),
+        if self.options.addOns.dns.isEnabled, let service = IPAddress(self.options.dnsServiceAddress),
             let address = IPAddress(self.options.nodeAddress)
         {
-            compiler.dns = .init(service: service, address: address, port: self.options.dnsPort)
+            compiler.dns = .init(service: service, address: address, port: self.options.addOns.dns.port)
         }
         try await PolicyEnforcer(
             compiler: compiler,
@@ -212,38 +206,18 @@ struct NodeComponents: Sendable {
         try await self.kubelet(&configuration, self.logger.of("kubelet")).run()
     }
 
-    private func runIngress() async throws {
-        try await IngressProxy(
-            nodeName: self.options.nodeName,
-            process: self.options.haproxy,
-            client: try self.client(.proxy),
-            clock: self.clock,
-            logger: self.logger.of("ingress-proxy")
-        ).run(seed: .random(in: 0...UInt64.max))
-    }
-
-    private func runVolumeDriver() async throws {
-        let configuration = LocalVolumeDriver.Configuration(
-            nodeName: self.options.nodeName,
-            directory: self.layout.volumes,
-            socket: "\(self.layout.kubelet)/plugins_registry/local.sock"
-        )
-        try await LocalVolumeDriver(configuration, clock: self.clock, logger: self.logger.of("local-volumes")).run()
-    }
-
     private func runProxy() async throws {
         var configuration = ProxyConfiguration(
             nodeName: self.options.nodeName,
             podRanges: self.options.podRanges,
             nodePodRanges: self.options.nodePodRanges
         )
-        // A cluster with other ports is a second one on its machine.
-        if self.options.kubeletPort == 10250 {
-            (configuration.healthPort, configuration.metricsPort) = ProxyConfiguration.standardPorts
-        }
+        (configuration.healthPort, configuration.metricsPort) = (
+            self.options.proxyPorts.health, self.options.proxyPorts.metrics
+        )
         configuration.tableName = self.options.tableName
-        if self.options.isMultiNode, !self.options.skippedPhases.contains(.dns) {
-            configuration.localSlices = [DefaultObjects(options: self.options).dnsSlice]
+        if self.options.isMultiNode, self.options.addOns.dns.isEnabled {
+            configuration.localSlices = [DNSObjects(options: self.options).slice]
         }
         try await ServiceProxy(
             configuration: configuration,
@@ -251,32 +225,6 @@ struct NodeComponents: Sendable {
             clock: self.clock,
             seed: .random(in: 0...UInt64.max),
             logger: self.logger.of("proxy")
-        ).run()
-    }
-
-    private func runDNS() async throws {
-        guard let domain = DNSName(self.options.domain) else {
-            throw BootstrapError(.badOption, "\(self.options.domain) is not a domain name")
-        }
-        // Its Service is single-stack, and an address of the other family may be gone tomorrow.
-        var configuration = DNSConfiguration(
-            addresses: Array(self.options.nodeAddresses.prefix(1)),
-            port: self.options.dnsPort,
-            domain: domain,
-            clients: self.options.podRanges + self.options.serviceRanges
-        )
-        configuration.ignoredServers = self.options.dnsServiceAddresses
-        configuration.nodeName = self.options.nodeName
-        // CoreDNS would get this file from the kubelet, as any pod does.
-        if let path = self.options.value(of: "resolv-conf", for: .kubelet)?.nonEmpty {
-            configuration.resolverPath = path
-        }
-        try await DNSServer(
-            configuration: configuration,
-            client: try self.client(.dns),
-            clock: self.clock,
-            seed: .random(in: 0...UInt64.max),
-            logger: self.logger.of("dns")
         ).run()
     }
 }

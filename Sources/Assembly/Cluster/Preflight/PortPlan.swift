@@ -27,10 +27,18 @@ struct PortPlan {
         if options.role == .controlPlane, options.externalStore == nil {
             ports.append(Port(flag: "--store-peer-port", host: options.anyAddress, port: options.storePeerPort))
         }
+        let dns = options.addOns.dns.port
         ports += [
             Port(flag: "--kubelet-port", host: options.anyAddress, port: options.kubeletPort),
-            Port(flag: "--dns-port", host: options.nodeAddress, port: options.dnsPort, transports: [.tcp, .udp]),
+            Port(flag: "--dns-port", host: options.nodeAddress, port: dns, transports: [.tcp, .udp]),
         ]
+        // The proxy can do without its endpoints, so their ports are required only where the user has chosen them.
+        for (flag, host, port) in [
+            ("--proxy-healthz-port", options.anyAddress, options.proxyPorts.health),
+            ("--proxy-metrics-port", "127.0.0.1", options.proxyPorts.metrics),
+        ] where options.givenFlags[flag] != nil {
+            if let port { ports.append(Port(flag: flag, host: host, port: Int(port))) }
+        }
         self.ports = ports
     }
 

@@ -1,6 +1,5 @@
 internal import Core
 internal import Glibc
-internal import Ingress
 internal import Linux
 package import Logging
 internal import Proxy
@@ -91,8 +90,7 @@ package struct ClusterTeardown {
         try await self.console.step("links") { try await self.removeLinks() }
         try await self.console.step("mounts") { try self.unmountPods() }
         try await self.console.step("control groups") {
-            try await self.options.haproxy.kill()
-            try await ControlGroups.remove(self.options.ingressCgroupName)
+            for addOn in self.options.addOns.all { try await addOn.removeFromHost(self.options) }
             try await ControlGroups.remove(self.options.cgroupName)
             try await ControlGroups.remove(self.options.systemCgroupName)
         }

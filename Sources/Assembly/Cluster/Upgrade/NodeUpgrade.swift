@@ -135,7 +135,7 @@ package struct NodeUpgrade {
                 "nothing was changed, since \(self.program) cannot use the node's settings: \(error)"
             )
         }
-        return self.options.upArguments + last.filter { $0 == "--verbose" || $0.hasPrefix("-v") }
+        return self.options.upArguments(asVerboseAs: last)
     }
 
     private var backupPath: String { "\(self.layout.beforeUpgrade)/backup.tar" }

@@ -79,7 +79,9 @@ struct APIServerCommand: AsyncParsableCommand {
         logger: Logger,
         _ body: @escaping @Sendable (any KeyValueStore) async throws -> Void
     ) async throws {
-        if let etcd = try self.etcd.store() { return try await etcd.run(files, logger: logger, body) }
+        if let etcd = try self.etcd.store() {
+            return try await etcd.run(files, logger: logger) { store, _ in try await body(store) }
+        }
         let member = try await StoreMember.open(dataDirectory: self.dataDir ?? "", logger: logger)
         let result = await withThrowingTaskGroup(of: Void.self) { group in
             group.addPart("store") { try await member.waitForEnd() }

@@ -77,16 +77,8 @@ struct StoreClusterFlags: ParsableArguments {
                 "--initial-cluster-state is \(self.initialClusterState): must be new or existing"
             )
         }
-        guard self.heartbeatInterval > 0, self.electionTimeout >= 5 * self.heartbeatInterval else {
-            throw BootstrapError(
-                .badOption,
-                "--election-timeout[\(self.electionTimeout)ms] should be at least as 5 times as "
-                    + "--heartbeat-interval[\(self.heartbeatInterval)ms]"
-            )
-        }
+        try StoreTiming(heartbeat: self.heartbeatInterval, election: self.electionTimeout).apply(to: &cluster)
         cluster.token = self.initialClusterToken
-        cluster.heartbeatInterval = .milliseconds(self.heartbeatInterval)
-        cluster.electionTimeout = .milliseconds(self.electionTimeout)
         cluster.tls = try self.clientTLS(isNeeded: peerURLs.contains { $0.hasPrefix("https://") }, files)
         return cluster
     }

@@ -123,7 +123,7 @@ extension Kubelet {
         }
 
         /// The total of the resources that are reserved and therefore not available to pods.
-        var reserved: [String: Quantity] {
+        package var reserved: [String: Quantity] {
             var result = self.systemReserved.merging(self.kubeReserved) { $0 + $1 }
             if let cpus = self.reservedCPUs { result["cpu"] = Quantity(Int64(cpus.count)) }
             return result

@@ -53,17 +53,28 @@ package enum EncryptionFile {
         return ["name": .string("key-" + HashName.sha256(text).prefix(8)), "secret": .string(text)]
     }
 
-    /// Returns the first encrypted value in a store: its storage key, and its provider and key name, as in
-    /// `aesgcm:v1:key-1f2e3d4c`. Returns nil if nothing is encrypted.
-    package static func firstSealed(in store: any KeyValueStore) async throws -> (key: String, by: String)? {
+    /// An encrypted value in a store.
+    package struct Sealed {
+        /// The value's storage key.
+        package let key: String
+        /// The provider, its version and the name of the encryption key, as in `aesgcm`, `v1` and `key-1f2e3d4c`.
+        package let origin: [String]
+    }
+
+    /// Returns the first encrypted value in a store that passes the test, or nil if there is none.
+    package static func firstSealed(
+        in store: any KeyValueStore,
+        where isWanted: (Sealed) -> Bool = { _ in true }
+    ) async throws -> Sealed? {
         let mark = Array(ValueCipher.mark.utf8)
         var start = ResourceKeys.all.start
         while true {
             let page = try await store.list(start: start, end: ResourceKeys.all.end, limit: 500, revision: 0)
-            if let found = page.values.first(where: { $0.value.starts(with: mark) }) {
+            for found in page.values where found.value.starts(with: mark) {
                 let parts = found.value.dropFirst(mark.count).prefix(200).split(separator: UInt8(ascii: ":")).prefix(3)
-                let words = parts.map { String(decoding: $0, as: UTF8.self) }
-                return (String(decoding: found.key, as: UTF8.self), words.joined(separator: ":"))
+                let origin = parts.map { String(decoding: $0, as: UTF8.self) }
+                let sealed = Sealed(key: String(decoding: found.key, as: UTF8.self), origin: origin)
+                if isWanted(sealed) { return sealed }
             }
             guard page.more, let last = page.values.last else { return nil }
             start = last.key + [0]

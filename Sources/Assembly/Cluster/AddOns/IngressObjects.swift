@@ -125,23 +125,3 @@ enum IngressObjects {
         )
     }
 }
-
-extension ClusterOptions {
-    /// The node's HAProxy, whether it runs or not.
-    var haproxy: HAProxyProcess {
-        HAProxyProcess(directory: "\(self.stateDirectory)/ingress", cgroup: self.ingressCgroupName)
-    }
-
-    /// The control group of HAProxy.
-    var ingressCgroupName: String { self.cgroupName + "-ingress" }
-
-    /// The ports of Ingresses. No Gateway gets SSH's, the cluster's own or a NodePort, even while they are free.
-    var ingressPorts: IngressPorts {
-        var ports = IngressPorts()
-        (ports.http, ports.https) = (self.ingressHTTPPort, self.ingressHTTPSPort)
-        let own = [22, self.securePort, self.storePort, self.storePeerPort, self.kubeletPort, self.dnsPort]
-        ports.reserved = own.map { $0...$0 } + [10_248...10_259, 30_000...32_767]
-        ports.nodes = self.ingressNodes
-        return ports
-    }
-}

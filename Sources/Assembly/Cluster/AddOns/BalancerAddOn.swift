@@ -1,0 +1,78 @@
+internal import ArgumentParser
+internal import Balancer
+internal import ControllerRuntime
+internal import Controllers
+internal import Core
+
+/// Addresses for Services of type LoadBalancer: a controller hands them out, and an agent on each node announces them.
+struct BalancerAddOn: AddOn {
+    /// The flags of the load balancers.
+    struct Flags: ParsableArguments {
+        @Option(help: "Give Services of type LoadBalancer addresses, unless there is a cloud provider: true or false.")
+        var loadBalancers = true
+
+        @Option(
+            help: """
+                Free addresses on the nodes' link for load balancers, instead of the nodes' own: CIDRs, ranges \
+                (192.0.2.240-192.0.2.250) or addresses, of IPv4 and IPv6, separated by commas.
+                """
+        )
+        var loadBalancerPool = ""
+
+        func addOn(in options: ClusterOptions) throws -> BalancerAddOn {
+            guard !self.loadBalancerPool.isEmpty else { return BalancerAddOn(isEnabled: self.loadBalancers) }
+            func refusal(_ problem: String) -> BootstrapError {
+                BootstrapError(.badOption, "--load-balancer-pool \(self.loadBalancerPool) \(problem)")
+            }
+            guard let pool = AddressPool(self.loadBalancerPool.split(separator: ",").map(String.init)) else {
+                throw refusal("is not a list of unicast addresses, CIDRs and ranges")
+            }
+            guard self.loadBalancers, !options.hasCloudProvider else {
+                throw refusal("is of no use with --load-balancers false or --cloud-provider")
+            }
+            for (flag, range) in options.ranges where pool.overlaps(range) {
+                throw refusal("overlaps \(flag) \(range)")
+            }
+            if let address = options.virtualIP, pool.contains(address) {
+                throw BootstrapError(.badOption, "--control-plane-vip \(address) lies in --load-balancer-pool")
+            }
+            return BalancerAddOn(pool: pool)
+        }
+    }
+
+    static let settings = Setting.section(
+        .allControlPlanes,
+        [("loadBalancers.enabled", "load-balancers", .flag), ("loadBalancers.pool", "load-balancer-pool", .list)]
+    )
+
+    /// False if Services of type LoadBalancer are left to other controllers.
+    var isEnabled = true
+    /// The addresses of load balancers; nil for the nodes' own.
+    var pool: AddressPool?
+
+    var flags: [String: String?] {
+        ["--load-balancers": self.isEnabled ? nil : "false", "--load-balancer-pool": self.pool?.description]
+    }
+
+    /// Without a supply, the controller takes back the addresses that it gave out before.
+    func controllers(_ options: ClusterOptions) -> [any Controller] {
+        [BalancerAddressController(self.supply(options))]
+    }
+
+    func components(on node: NodeComponents) -> [NodeComponents.Component] {
+        guard self.supply(node.options) != .off else { return [] }
+        let agent = BalancerAgent(
+            nodeName: node.options.nodeName,
+            nodeAddress: node.options.nodeAddress,
+            client: node.registration.client,
+            clock: node.clock,
+            logger: node.logger.of("load-balancers")
+        )
+        return [("load-balancers", { try await agent.run(seed: .random(in: 0...UInt64.max)) })]
+    }
+
+    private func supply(_ options: ClusterOptions) -> BalancerAddressController.Supply {
+        guard self.isEnabled, !options.hasCloudProvider else { return .off }
+        return self.pool.map { .pool($0) } ?? .nodes
+    }
+}

@@ -1,0 +1,98 @@
+internal import Core
+internal import KubernetesAPI
+internal import KubernetesClient
+internal import Wire
+
+/// The Service `kube-dns` and its EndpointSlice, which lead to the DNS server in the node's process.
+struct DNSObjects: Sendable {
+    /// Informers of the objects: one that is right in its cache costs the API server no request.
+    struct Caches: Sendable {
+        let service: Informer<CoreV1.Service>
+        let slice: Informer<DiscoveryV1.EndpointSlice>
+
+        init(_ informers: SharedInformers) throws {
+            self.service = try informers.informer(namespace: "kube-system", fieldSelector: "metadata.name=kube-dns")
+            self.slice = try informers.informer(namespace: "kube-system", fieldSelector: "metadata.name=kube-dns")
+        }
+    }
+
+    let options: ClusterOptions
+
+    /// Makes what is missing, and corrects what was changed.
+    func keep(_ client: KubernetesClient, caches: Caches?) async throws {
+        let (service, slice) = (self.service, self.slice)
+        let kept = try await DefaultObjects.keep(service, client, cache: caches?.service) { found in
+            // With a selector it has been given other endpoints.
+            guard found.spec.selector.isEmpty else { return found }
+            guard found.spec.clusterIP == service.spec.clusterIP else { return nil }
+            guard !Self.areSame(found.spec.ports, service.spec.ports) else { return found }
+            var right = found
+            right.spec.ports = service.spec.ports
+            return right
+        }
+        guard kept.spec.selector.isEmpty else { return }
+        try await DefaultObjects.keep(slice, client, cache: caches?.slice) { found in
+            var right = found
+            right.metadata.labels.merge(slice.metadata.labels) { $1 }
+            right.endpoints = slice.endpoints
+            right.ports = slice.ports
+            return right
+        }
+    }
+
+    /// True if two port lists are equal apart from the API server's defaults.
+    private static func areSame(_ found: [CoreV1.ServicePort], _ wanted: [CoreV1.ServicePort]) -> Bool {
+        found.elementsEqual(wanted) { found, wanted in
+            found.name == wanted.name && found.protocol == wanted.protocol && found.port == wanted.port
+                && found.targetPort.intVal == wanted.targetPort.intVal
+        }
+    }
+
+    private var service: CoreV1.Service {
+        var service = CoreV1.Service()
+        service.metadata.namespace = "kube-system"
+        service.metadata.name = "kube-dns"
+        service.metadata.labels = [
+            "k8s-app": "kube-dns", "kubernetes.io/cluster-service": "true", "kubernetes.io/name": "CoreDNS",
+        ]
+        service.spec.clusterIP = self.options.dnsServiceAddress
+        service.spec.type = "ClusterIP"
+        service.spec.ports = [
+            Self.port("dns", transport: "UDP", number: 53, target: self.options.addOns.dns.port),
+            Self.port("dns-tcp", transport: "TCP", number: 53, target: self.options.addOns.dns.port),
+        ]
+        return service
+    }
+
+    /// The service has no selector: this process is its only endpoint.
+    var slice: DiscoveryV1.EndpointSlice {
+        DiscoveryV1.EndpointSlice {
+            $0.metadata.namespace = "kube-system"
+            $0.metadata.name = "kube-dns"
+            $0.metadata.labels = [DiscoveryV1.EndpointSlice.serviceNameLabel: "kube-dns"]
+            $0.addressType = self.options.serviceRange.family.rawValue
+            $0.ports = [("dns", "UDP"), ("dns-tcp", "TCP")].map { name, transport in
+                DiscoveryV1.EndpointPort {
+                    $0.name = name
+                    $0.protocol = transport
+                    $0.port = Int32(self.options.addOns.dns.port)
+                }
+            }
+            $0.endpoints = [
+                DiscoveryV1.Endpoint {
+                    $0.addresses = [self.options.nodeAddress]
+                    $0.conditions.ready = true
+                }
+            ]
+        }
+    }
+
+    private static func port(_ name: String, transport: String, number: Int, target: Int) -> CoreV1.ServicePort {
+        var port = CoreV1.ServicePort()
+        port.name = name
+        port.protocol = transport
+        port.port = Int32(number)
+        port.targetPort.intVal = Int32(target)
+        return port
+    }
+}

@@ -1,0 +1,36 @@
+package import Store
+
+/// The Raft timing of a store with several members, as etcd's `--heartbeat-interval` and `--election-timeout` give it.
+package struct StoreTiming: Hashable, Sendable {
+    /// A control plane's default, which finds a new leader within 0.6 to 1.2 seconds. That is quicker than etcd's, and
+    /// safe because with pre-vote a member that was merely slow disturbs nobody.
+    static let cluster = StoreTiming()
+    /// The longest election timeout that etcd accepts.
+    private static let electionMillisecondsMax = 50_000
+
+    private(set) var heartbeatMilliseconds = 100
+    private(set) var electionMilliseconds = 600
+
+    private init() {}
+
+    /// Takes both times in milliseconds. Throws `BootstrapError` where etcd refuses them.
+    package init(heartbeat: Int, election: Int) throws {
+        guard heartbeat > 0, election / 5 >= heartbeat else {
+            throw BootstrapError(
+                .badOption,
+                "--election-timeout[\(election)ms] should be at least as 5 times as "
+                    + "--heartbeat-interval[\(heartbeat)ms]"
+            )
+        }
+        guard election <= Self.electionMillisecondsMax else {
+            throw BootstrapError(.badOption, "--election-timeout \(election) is above \(Self.electionMillisecondsMax)")
+        }
+        (self.heartbeatMilliseconds, self.electionMilliseconds) = (heartbeat, election)
+    }
+
+    /// Gives a member this timing.
+    package func apply(to cluster: inout StoreClusterConfiguration) {
+        cluster.heartbeatInterval = .milliseconds(self.heartbeatMilliseconds)
+        cluster.electionTimeout = .milliseconds(self.electionMilliseconds)
+    }
+}
