@@ -252,7 +252,7 @@ let package = Package(
         library(
             .components,
             "Balancer",
-            ["Core", "Documents", "Wire", "KubernetesAPI", "Linux", "KubernetesClient", logging]
+            ["Core", "Documents", "Wire", "KubernetesAPI", "Linux", "KubernetesClient", "ControllerRuntime", logging]
         ),
         library(
             .components,
@@ -263,8 +263,8 @@ let package = Package(
             .components,
             "Ingress",
             [
-                "Core", "Documents", "Wire", "KubernetesAPI", "Linux", "Identity", "KubernetesClient", nio, nioPosix,
-                x509, logging,
+                "Core", "Documents", "Wire", "KubernetesAPI", "Linux", "Identity", "KubernetesClient",
+                "ControllerRuntime", nio, nioPosix, x509, logging,
             ]
         ),
         library(.components, "LocalVolumes", ["Core", "Wire", "Linux", "Transport", "RPC", nioPosix, logging]),

@@ -1,3 +1,4 @@
+internal import ControllerRuntime
 internal import Core
 internal import KubernetesAPI
 internal import KubernetesClient
@@ -27,6 +28,8 @@ struct AddressSpeaker {
     private var eligible: Set<IPAddress> = []
     private var held: [IPAddress: (floating: FloatingAddress, renewedAt: Instant)] = [:]
     private var refusedUntil: [IPAddress: Instant] = [:]
+    /// The last failure of the link, which is not logged again.
+    private var failure: String?
 
     init(_ context: BalancerContext) throws {
         self.context = context
@@ -43,17 +46,17 @@ struct AddressSpeaker {
         }
     }
 
-    /// Returns when no Service has an address from the pool, or the task is cancelled. The addresses are given up.
-    mutating func run() async {
-        var failure: String?
-        while !Task.isCancelled, !self.context.services.all.isEmpty {
-            do {
-                try await self.takePart()
-            } catch {
-                if failure != "\(error)" { self.log("failed to use the node's link", error) }
-                failure = "\(error)"
-                try? await self.context.agent.clock.sleep(for: Self.retryDelay)
-            }
+    /// Takes part for as long as it can, and then gives the addresses up. It is done when no Service has an address
+    /// from the pool.
+    mutating func pass() async -> ReconcileLoop.Next {
+        guard !self.context.services.all.isEmpty else { return .done }
+        do {
+            try await self.takePart()
+            return .atOnce
+        } catch {
+            if self.failure != "\(error)" { self.log("failed to use the node's link", error) }
+            self.failure = "\(error)"
+            return .afterPause(Self.retryDelay)
         }
     }
 

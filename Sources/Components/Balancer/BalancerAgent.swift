@@ -1,3 +1,4 @@
+internal import ControllerRuntime
 package import Core
 internal import KubernetesAPI
 package import KubernetesClient
@@ -35,12 +36,11 @@ package struct BalancerAgent: Sendable {
         let services = try informers.informer(CoreV1.Service.self, fieldSelector: "spec.type=LoadBalancer")
         try await withThrowingTaskGroup(of: Void.self) { group in
             for source in BalancerAddressSource.allCases {
-                let balanced = BalancedServices(services, source: source)
+                let balanced = BalancedServices(services, source: source, clock: self.clock)
                 group.addPart(source.rawValue) {
-                    while true {
-                        try Task.checkCancellation()
-                        await balanced.wakeup.wait()
+                    try await balanced.loop.run {
                         if !balanced.all.isEmpty { try await self.serve(balanced, seed: seed) }
+                        return .onChange
                     }
                 }
             }
@@ -53,25 +53,25 @@ package struct BalancerAgent: Sendable {
     private func serve(_ services: BalancedServices, seed: UInt64) async throws {
         let informers = SharedInformers(client: self.client, clock: self.clock, seed: seed, logger: self.logger)
         let context = try BalancerContext(agent: self, services: services, informers: informers)
-        let speaker = services.source == .pool ? try AddressSpeaker(context) : nil
-        await withTaskGroup(of: Void.self) { group in
-            group.addTask { try? await informers.run() }
-            await informers.waitForSync()
-            if var speaker { await speaker.run() } else { await PortReporter(context: context).run() }
-            group.cancelAll()
+        if services.source == .pool {
+            var speaker = try AddressSpeaker(context)
+            try await services.loop.run(with: informers) { await speaker.pass() }
+        } else {
+            var reporter = PortReporter(context)
+            try await services.loop.run(with: informers) { await reporter.pass() }
         }
     }
 }
 
-/// The Services whose addresses have one source, and a signal for every change that affects them.
+/// The Services whose addresses have one source, and a loop that every change to them wakes.
 final class BalancedServices: Sendable {
     let source: BalancerAddressSource
-    /// Signalled by every change.
-    let wakeup = WakeupSignal()
+    let loop: ReconcileLoop
     private let informer: Informer<CoreV1.Service>
     private let hasChanged = Atomic(false)
 
-    init(_ informer: Informer<CoreV1.Service>, source: BalancerAddressSource) {
+    init(_ informer: Informer<CoreV1.Service>, source: BalancerAddressSource, clock: any WallClock) {
+        self.loop = ReconcileLoop(clock: clock)
         self.informer = informer
         self.source = source
         informer.onChange { [weak self] _, _ in self?.noteChange() }
@@ -81,7 +81,7 @@ final class BalancedServices: Sendable {
 
     func noteChange() {
         self.hasChanged.store(true, ordering: .releasing)
-        self.wakeup.signal()
+        self.loop.noteChange()
     }
 
     /// Returns true if there was a change since the last call.

@@ -1,3 +1,4 @@
+internal import ControllerRuntime
 internal import Core
 internal import Documents
 internal import KubernetesAPI
@@ -12,25 +13,26 @@ struct PortReporter {
     private static let interval = Duration.seconds(5)
     private static let tables = ["tcp", "tcp6", "udp", "udp6"]
 
-    let context: BalancerContext
+    private let context: BalancerContext
+    private var usage = PortUsage()
 
-    /// Returns when no Service wants the nodes' addresses and the annotation is gone, or the task is cancelled.
-    func run() async {
+    init(_ context: BalancerContext) { self.context = context }
+
+    /// Reports once. It is done when no Service wants the nodes' addresses and the annotation is gone.
+    mutating func pass() async -> ReconcileLoop.Next {
         let agent = self.context.agent
-        var usage = PortUsage()
-        while !Task.isCancelled {
-            let wanted = Set(self.context.services.all.flatMap(\.spec.ports).map(\.numberAndProtocol))
-            let listening = Self.tables.flatMap { name in
-                PortUsage.listeners(in: Files.line("/proc/net/\(name)") ?? "", isTCP: name.hasPrefix("tcp"))
-            }
-            do {
-                try await self.report(usage.answer(for: wanted, listening: Set(listening), now: agent.clock.steady()))
-                if wanted.isEmpty { return }
-            } catch {
-                agent.logger.debug("failed to report the node's ports", metadata: [LogKey.error: "\(error)"])
-            }
-            await self.context.services.wakeup.wait(orTickEvery: Self.interval, on: agent.clock)
+        let wanted = Set(self.context.services.all.flatMap(\.spec.ports).map(\.numberAndProtocol))
+        let listening = Self.tables.flatMap { name in
+            PortUsage.listeners(in: Files.line("/proc/net/\(name)") ?? "", isTCP: name.hasPrefix("tcp"))
         }
+        let ports = self.usage.answer(for: wanted, listening: Set(listening), now: agent.clock.steady())
+        do {
+            try await self.report(ports)
+            if wanted.isEmpty { return .done }
+        } catch {
+            agent.logger.debug("failed to report the node's ports", metadata: [LogKey.error: "\(error)"])
+        }
+        return .atTick(every: Self.interval)
     }
 
     private func report(_ ports: [String: Bool]) async throws {

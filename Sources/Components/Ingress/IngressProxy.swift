@@ -1,3 +1,4 @@
+internal import ControllerRuntime
 package import Core
 internal import KubernetesAPI
 package import KubernetesClient
@@ -45,17 +46,17 @@ package struct IngressProxy: Sendable {
             fieldSelector: "metadata.name=\(key.name)"
         )
         // The binding that gives a node the keys also tells it to serve, so that the two cannot disagree.
-        let wakeup = WakeupSignal()
+        let loop = ReconcileLoop(clock: self.clock)
         let isChosen = Mutex<Bool?>(nil)
         bindings.onChange { _, new in
             // A binding that somebody has deleted is about to be restored.
             guard let new else { return }
             let names = ["system:nodes", "system:node:\(self.nodeName)"]
             isChosen.withLock { $0 = new.subjects.contains { names.contains($0.name) } }
-            wakeup.signal()
+            loop.noteChange()
         }
         let phase: @Sendable () -> Bool? = { isChosen.withLock { $0 } }
-        try await informers.run(wakeup: wakeup, phase: phase) { isChosen in
+        try await loop.run(with: informers, phase: phase) { isChosen in
             guard let isChosen else { return }
             guard isChosen else { return try await self.process.stop() }
             try await self.follow(seed: seed)
@@ -66,15 +67,15 @@ package struct IngressProxy: Sendable {
     private func follow(seed: UInt64) async throws {
         let informers = SharedInformers(client: self.client, clock: self.clock, seed: seed, logger: self.logger)
         let head = try informers.tableHead()
-        let (phaseWakeup, wakeup) = (WakeupSignal(), WakeupSignal())
+        let (phases, loop) = (ReconcileLoop(clock: self.clock), ReconcileLoop(clock: self.clock))
         head.onChange { _, new in
             // A deletion of the head Secret is ignored, because it is about to be published again.
             guard new != nil else { return }
-            phaseWakeup.signal()
-            wakeup.signal()
+            phases.noteChange()
+            loop.noteChange()
         }
         let isWanted: @Sendable () -> Bool = { head.get(PublishedTable.head)?.data.isEmpty == false }
-        try await informers.run(wakeup: phaseWakeup, phase: isWanted) { isWanted in
+        try await phases.run(with: informers, phase: isWanted) { isWanted in
             guard isWanted else { return try await self.process.stop() }
             let (client, clock) = (self.client, self.clock)
             let events = EventRecorder(
@@ -87,7 +88,7 @@ package struct IngressProxy: Sendable {
             let slices = SharedInformers(client: client, clock: clock, seed: seed, logger: self.logger)
             try await withThrowingTaskGroup(of: Void.self) { group in
                 group.addTask { await events.run() }
-                try await self.serve(head, informers: slices, wakeup: wakeup, events: events)
+                try await self.serve(head, informers: slices, loop: loop, events: events)
             }
         }
     }
@@ -95,15 +96,15 @@ package struct IngressProxy: Sendable {
     private func serve(
         _ head: Informer<CoreV1.Secret>,
         informers: SharedInformers,
-        wakeup: WakeupSignal,
+        loop: ReconcileLoop,
         events: EventRecorder
     ) async throws {
         let slices = try informers.informer(DiscoveryV1.EndpointSlice.self, indexes: [.slicesByService])
-        slices.onChange { _, _ in wakeup.signal() }
+        slices.onChange { _, _ in loop.noteChange() }
         var driver = HAProxyDriver(process: self.process, clock: self.clock)
         var published: (version: String, table: RoutingTable)?
         var reported: [String] = []
-        try await informers.run(repeating: {
+        try await loop.run(with: informers) {
             var problems: [String] = []
             if let secret = head.get(PublishedTable.head), secret.metadata.resourceVersion != published?.version {
                 do {
@@ -136,8 +137,8 @@ package struct IngressProxy: Sendable {
             problems += driver.omissions
             for problem in problems where !reported.contains(problem) { self.report(problem, to: events) }
             reported = problems
-            await wakeup.wait(orTickEvery: Self.checkInterval, on: self.clock)
-        })
+            return .atTick(every: Self.checkInterval)
+        }
     }
 
     private func report(_ problem: String, to events: EventRecorder) {

@@ -23,7 +23,7 @@ package final class ControllerRunner<C: Controller>: Sendable {
     private let provider: ProviderClient?
     private let clock: any WallClock
     private let logger: Logger
-    private let wakeup = WakeupSignal()
+    private let loop: ReconcileLoop
     private let queue = Mutex(WorkQueue<C.Key>())
 
     /// Registers with the informers, which must not run yet.
@@ -43,6 +43,7 @@ package final class ControllerRunner<C: Controller>: Sendable {
         self.provider = provider
         self.clock = clock
         self.logger = logger
+        self.loop = ReconcileLoop(clock: clock)
         let watches = controller.watches
         self.resource = watches.first?.resource
         for watch in watches {
@@ -67,7 +68,7 @@ package final class ControllerRunner<C: Controller>: Sendable {
         await self.informers.waitForSync()
         await withTaskGroup(of: Void.self) { group in
             var workers = 0
-            while !Task.isCancelled {
+            await self.loop.run {
                 let now = self.clock.now()
                 switch self.queue.withLock({ $0.next(now: now) }) {
                 case .key(let key):
@@ -77,10 +78,11 @@ package final class ControllerRunner<C: Controller>: Sendable {
                     }
                     workers += 1
                     group.addTask { await self.work(on: key) }
+                    return .atOnce
                 case .wait(let until):
-                    await self.wakeup.wait(atMost: min(until - now, Self.sleepMax), on: self.clock)
+                    return .within(min(until - now, Self.sleepMax))
                 case .idle:
-                    await self.wakeup.wait()
+                    return .onChange
                 }
             }
             group.cancelAll()
@@ -92,7 +94,7 @@ package final class ControllerRunner<C: Controller>: Sendable {
         self.queue.withLock { queue in
             for key in keys { queue.add(key) }
         }
-        self.wakeup.signal()
+        self.loop.noteChange()
     }
 
     private func work(on key: C.Key) async {
@@ -208,7 +210,7 @@ package final class ControllerRunner<C: Controller>: Sendable {
             if let requeueAt { queue.add(key, at: now < decidedAt ? now : requeueAt) }
             queue.finish(key)
         }
-        self.wakeup.signal()
+        self.loop.noteChange()
     }
 
     private func record(_ event: EventNote, name: String = "", error: (any Error)? = nil) {

@@ -1,3 +1,4 @@
+internal import ControllerRuntime
 package import Core
 internal import KubernetesAPI
 package import KubernetesClient
@@ -29,11 +30,11 @@ package struct IngressController: Sendable {
     /// - Throws: `LeaderElector.LeadershipLost`.
     package func run(seed: UInt64) async throws {
         let informers = SharedInformers(client: self.client, clock: self.clock, seed: seed, logger: self.logger)
-        let wakeup = WakeupSignal()
+        let loop = ReconcileLoop(clock: self.clock)
         let head = try informers.tableHead()
-        head.onChange { _, _ in wakeup.signal() }
-        informers.watch(NetworkingV1.Ingress.self, signalling: wakeup) { _, _ in }
-        informers.watch(APIExtensionsV1.CustomResourceDefinition.self, signalling: wakeup) { definition, kept in
+        head.onChange { _, _ in loop.noteChange() }
+        loop.watch(NetworkingV1.Ingress.self, in: informers) { _, _ in }
+        loop.watch(APIExtensionsV1.CustomResourceDefinition.self, in: informers) { definition, kept in
             guard definition.spec.group == GatewayKind.group, definition.isTrue("Established") else { return }
             kept.spec.versions = definition.spec.versions.filter(\.served).map { version in
                 APIExtensionsV1.CustomResourceDefinitionVersion { $0.name = version.name }
@@ -46,7 +47,7 @@ package struct IngressController: Sendable {
             let resources = Self.gatewayResources(in: world)
             return Demand(isNeeded: hasRoutes || !resources.isEmpty, gatewayResources: resources)
         }
-        try await informers.run(wakeup: wakeup, phase: demand) { demand in
+        try await loop.run(with: informers, phase: demand) { demand in
             guard demand.isNeeded else { return }
             try await self.lead {
                 var reconciler = RoutingReconciler(
@@ -83,32 +84,5 @@ package struct IngressController: Sendable {
             logger: self.logger
         )
         .run(body)
-    }
-}
-
-extension SharedInformers {
-    /// Watches a resource, caching only its objects' names and the fields that `keep` copies. Signals when an object is
-    /// added or deleted, or when those fields change.
-    func watch<T: TypedMessage>(
-        _ type: T.Type,
-        signalling wakeup: WakeupSignal,
-        keep: @escaping @Sendable (_ whole: T, _ kept: inout T) -> Void
-    ) {
-        let scope = InformerScope(T.resource)
-        self.transform(scope) { message in
-            let whole = T(underlying: message)
-            var kept = T()
-            kept.objectMeta = MetaV1.ObjectMeta {
-                ($0.namespace, $0.name) = (whole.objectMeta.namespace, whole.objectMeta.name)
-                ($0.uid, $0.resourceVersion) = (whole.objectMeta.uid, whole.objectMeta.resourceVersion)
-            }
-            keep(whole, &kept)
-            return kept.underlying
-        }
-        self.onChange(scope) { change in
-            var old = change.old.map(T.init(underlying:))
-            old?.objectMeta.resourceVersion = change.metadata.resourceVersion
-            if change.new == nil || old?.underlying != change.new { wakeup.signal() }
-        }
     }
 }

@@ -1,3 +1,4 @@
+internal import ControllerRuntime
 internal import Core
 internal import Documents
 internal import KubernetesAPI
@@ -42,37 +43,36 @@ struct RoutingReconciler {
     /// Runs until cancelled.
     mutating func run(seed: UInt64) async throws {
         let informers = SharedInformers(client: self.client, clock: self.clock, seed: seed, logger: self.logger)
-        let wakeup = WakeupSignal()
-        self.watch(informers, signalling: wakeup)
+        let loop = ReconcileLoop(clock: self.clock, gatheringTime: Self.gatheringTime)
+        self.watch(informers, for: loop)
         try await withThrowingTaskGroup(of: Void.self) { [events = self.events] group in
             group.addTask { await events.run() }
-            try await informers.run(repeating: {
+            try await loop.run(with: informers) {
                 self.hasFailed = false
                 await self.attempt { try await $0.pass(informers.withWorld { copy $0 }) }
-                await wakeup.wait(atMost: self.hasFailed ? Self.retryInterval : Self.reminderInterval, on: self.clock)
-                try await self.clock.sleep(for: Self.gatheringTime)
-            })
+                return .within(self.hasFailed ? Self.retryInterval : Self.reminderInterval)
+            }
         }
     }
 
-    private func watch(_ informers: SharedInformers, signalling wakeup: WakeupSignal) {
+    private func watch(_ informers: SharedInformers, for loop: ReconcileLoop) {
         for resource in [NetworkingV1.Ingress.resource, NetworkingV1.IngressClass.resource]
             + self.gateways.resources.values
         {
-            informers.onChange(InformerScope(resource)) { _ in wakeup.signal() }
+            loop.watch(InformerScope(resource), in: informers)
         }
-        informers.onChange(Self.claimsScope) { _ in wakeup.signal() }
-        informers.watch(CoreV1.Namespace.self, signalling: wakeup) { $1.metadata.labels = $0.metadata.labels }
-        informers.watch(CoreV1.Service.self, signalling: wakeup) {
+        loop.watch(Self.claimsScope, in: informers)
+        loop.watch(CoreV1.Namespace.self, in: informers) { $1.metadata.labels = $0.metadata.labels }
+        loop.watch(CoreV1.Service.self, in: informers) {
             ($1.spec.type, $1.spec.ports, $1.status) = ($0.spec.type, $0.spec.ports, $0.status)
         }
-        informers.watch(CoreV1.Secret.self, signalling: wakeup) { secret, kept in
+        loop.watch(CoreV1.Secret.self, in: informers) { secret, kept in
             let isPart =
                 secret.metadata.namespace == PublishedTable.namespace
                 && PublishedTable.names.contains(secret.metadata.name)
             kept.data = secret.data.filter { isPart || $0.key == "tls.crt" || $0.key == "tls.key" }
         }
-        informers.watch(CoreV1.Node.self, signalling: wakeup) { node, kept in
+        loop.watch(CoreV1.Node.self, in: informers) { node, kept in
             (kept.metadata.labels, kept.status.addresses) = (node.metadata.labels, node.status.addresses)
             kept.status.conditions = node.status.conditions.filter { $0.type == "Ready" }.map { ready in
                 CoreV1.NodeCondition { ($0.type, $0.status) = (ready.type, ready.status) }
