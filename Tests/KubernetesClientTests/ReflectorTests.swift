@@ -1,15 +1,9 @@
 import Core
-import KubernetesAPI
 import KubernetesClient
 import Testing
-import Wire
 
 struct ReflectorTests {
     private let start = Instant(nanosecondsSinceEpoch: 1_000_000_000_000)
-    private let pod = CoreV1.Pod {
-        $0.metadata.name = "a"
-        $0.metadata.resourceVersion = "9"
-    }.underlying
 
     @Test func listsThenWatchesFromThere() {
         var reflector = Reflector(seed: 1)
@@ -18,9 +12,7 @@ struct ReflectorTests {
         reflector.listed(resourceVersion: "7")
         #expect(reflector.hasSynced)
         #expect(reflector.next(now: self.start) == .watch(resourceVersion: "7"))
-        #expect(reflector.received(.added(self.pod)) == .upsert(self.pod))
-        #expect(reflector.received(.deleted(self.pod)) == .remove(self.pod))
-        #expect(reflector.received(.bookmark(resourceVersion: "12", endsInitialEvents: false)) == nil)
+        reflector.received(resourceVersion: "12")
         let later = self.start + .seconds(300)
         reflector.watchEnded(now: later)
         #expect(reflector.next(now: later) == .watch(resourceVersion: "12"))

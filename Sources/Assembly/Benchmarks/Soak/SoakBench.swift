@@ -1,3 +1,4 @@
+internal import Core
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Linux
@@ -117,33 +118,28 @@ struct SoakBench {
 
     /// Deletes each pod when it runs, and takes down when it is gone.
     private static func follow(_ pods: SoakPods, _ client: KubernetesClient, from version: String) async throws {
-        var version = version
+        let scope = InformerScope(CoreV1.Pod.resource, namespace: "default")
+        let feed = ObjectFeed(scope, client: client) { CoreV1.Pod(underlying: $0) }
         var running: Set<String> = []
-        while !Task.isCancelled {
-            let options = WatchOptions(resourceVersion: version)
-            let events: WatchStream<CoreV1.Pod> = try await client.watch(namespace: "default", options)
-            for try await event in events {
-                switch event {
-                case .added(let pod): version = pod.metadata.resourceVersion
-                case .modified(let pod):
-                    version = pod.metadata.resourceVersion
-                    let name = pod.metadata.name
-                    guard pod.status.phase == "Running", running.insert(name).inserted else { continue }
-                    pods.started(name)
-                    Task {
-                        do {
-                            try await client.delete(CoreV1.Pod.self, namespace: "default", name: name)
-                        } catch {
-                            pods.failed(name, error)
-                        }
+        try await feed.wait(from: version, clock: SystemWallClock()) { change in
+            switch change {
+            case .replace: throw BenchError(message: "the watch of the pods has lost events")
+            case .upsert(let pod):
+                let name = pod.metadata.name
+                guard pod.status.phase == "Running", running.insert(name).inserted else { break }
+                pods.started(name)
+                Task {
+                    do {
+                        try await client.delete(CoreV1.Pod.self, namespace: "default", name: name)
+                    } catch {
+                        pods.failed(name, error)
                     }
-                case .deleted(let pod):
-                    version = pod.metadata.resourceVersion
-                    running.remove(pod.metadata.name)
-                    pods.deleted(pod.metadata.name)
-                case .bookmark(let reached, _): version = reached
                 }
+            case .remove(let pod):
+                running.remove(pod.metadata.name)
+                pods.deleted(pod.metadata.name)
             }
+            return false
         }
     }
 }

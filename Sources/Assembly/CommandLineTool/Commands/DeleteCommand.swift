@@ -175,19 +175,8 @@ struct DeleteCommand: SessionCommand {
 extension Session {
     /// Waits until the object is gone, or another has its name.
     func awaitGone(_ key: ObjectKey, in resource: GroupVersionResource, uid: String) async throws {
-        let selection = ListOptions(fieldSelector: "metadata.name=\(key.name)")
-        while true {
-            let list = try await self.client.list(resource, namespace: key.namespace.nonEmpty, selection)
-            guard list.items.contains(where: { $0.objectMeta.uid == uid }) else { return }
-            let options = WatchOptions(
-                fieldSelector: selection.fieldSelector,
-                resourceVersion: list.resourceVersion
-            )
-            let events = try await self.client.watch(resource, namespace: key.namespace.nonEmpty, options)
-            for try await event in events {
-                if case .deleted = event { return }
-            }
-        }
+        let feed = ObjectFeed(InformerScope(resource, object: key), client: self.client) { $0.objectMeta.uid }
+        try await feed.wait(clock: SystemWallClock()) { !$0.present.contains(uid) }
     }
 }
 

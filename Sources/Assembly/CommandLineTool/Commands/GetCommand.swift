@@ -181,34 +181,31 @@ struct GetCommand: SessionCommand {
         printer: inout ObjectPrinter,
         in session: Session
     ) async throws {
-        var options = WatchOptions(labelSelector: self.selector, fieldSelector: self.fieldSelector)
-        if let name = request.name { options.fieldSelector = "metadata.name=\(name)" }
-        options.resourceVersion = resourceVersion
+        let scope = InformerScope(
+            resource.groupVersionResource,
+            namespace: request.namespace,
+            labelSelector: self.selector,
+            fieldSelector: request.name.map { "metadata.name=\($0)" } ?? self.fieldSelector
+        )
+        let accept = Self.shown(request, printer.format).accept
+        let feed = ObjectFeed(eventsOf: scope, accept: accept, client: session.client) { $0 }
         var columns: [ObjectTable.Column] = []
-        while true {
-            var watch = APIRequest(.watch, resource.groupVersionResource, namespace: request.namespace)
-            watch.query = options.query
-            do {
-                for try await event in try await session.client.jsonEvents(Self.shown(watch, printer.format)) {
-                    guard let object = event["object"] else { continue }
-                    let table = ObjectTable(object, now: SystemWallClock().now())
-                    let metadata = table.rows.last?.metadata ?? object["metadata"]
-                    if let version = metadata?["resourceVersion"]?.string { options.resourceVersion = version }
-                    guard event["type"] != "BOOKMARK" else { continue }
-                    switch printer.format {
-                    case .json, .yaml: session.terminal.write(printer.text([object], isList: false))
-                    case .name: self.printName(object, resource: resource, in: session)
-                    case .table:
-                        if !table.columns.isEmpty { columns = table.columns }
-                        var shown = table
-                        shown.columns = columns
-                        session.terminal.write(printer.text(shown, of: resource))
-                        printer.showsHeaders = false
-                    }
+        try await feed.wait(from: resourceVersion, clock: SystemWallClock()) { change in
+            switch change {
+            case .replace: break
+            case .upsert(let object), .remove(let object):
+                switch printer.format {
+                case .json, .yaml: session.terminal.write(printer.text([object], isList: false))
+                case .name: self.printName(object, resource: resource, in: session)
+                case .table:
+                    var table = ObjectTable(object, now: SystemWallClock().now())
+                    if !table.columns.isEmpty { columns = table.columns }
+                    table.columns = columns
+                    session.terminal.write(printer.text(table, of: resource))
+                    printer.showsHeaders = false
                 }
-            } catch let error as StatusError where error.isExpired {
-                options.resourceVersion = ""
             }
+            return false
         }
     }
 }

@@ -40,30 +40,19 @@ struct DebugAttachment {
         in pod: CoreV1.Pod,
         _ session: Session
     ) async throws -> (CoreV1.Pod, CoreV1.ContainerStatus) {
-        let namespace = pod.metadata.namespace
-        let selection = "metadata.name=\(pod.metadata.name)"
+        let scope = InformerScope(CoreV1.Pod.resource, object: ObjectKey(pod.metadata))
+        let feed = ObjectFeed(scope, client: session.client) { CoreV1.Pod(underlying: $0) }
         var shown = ""
-        while true {
-            let list: ObjectList<CoreV1.Pod> = try await session.client.list(
-                namespace: namespace,
-                ListOptions(fieldSelector: selection)
-            )
-            guard let current = list.items.first else {
-                throw StatusError.notFound(GroupResource(group: "", resource: "pods"), pod.metadata.name)
-            }
-            if let status = self.begun(name, pod: current, shown: &shown, in: session) { return (current, status) }
-            let options = WatchOptions(fieldSelector: selection, resourceVersion: list.resourceVersion)
-            let events = try await session.client.watch(CoreV1.Pod.self, namespace: namespace, options)
-            for try await event in events {
-                switch event {
-                case .added(let pod), .modified(let pod):
-                    if let status = self.begun(name, pod: pod, shown: &shown, in: session) { return (pod, status) }
-                case .deleted(let pod):
-                    throw StatusError.notFound(GroupResource(group: "", resource: "pods"), pod.metadata.name)
-                case .bookmark: break
-                }
-            }
+        var found: (CoreV1.Pod, CoreV1.ContainerStatus)?
+        try await feed.wait(clock: SystemWallClock()) { change in
+            guard let current = change.present.first else { return true }
+            found = self.begun(name, pod: current, shown: &shown, in: session).map { (current, $0) }
+            return found != nil
         }
+        guard let found else {
+            throw StatusError.notFound(GroupResource(group: "", resource: "pods"), pod.metadata.name)
+        }
+        return found
     }
 
     private func begun(

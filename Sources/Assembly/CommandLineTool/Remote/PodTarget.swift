@@ -55,17 +55,16 @@ struct PodTarget: Sendable {
         )
         let ranked = pods.items.map { (pod: $0, rank: PodRank($0, for: purpose)) }
         if let best = ranked.max(by: { $0.rank < $1.rank }) { return (best.pod, pods.items.count) }
-        let options = WatchOptions(labelSelector: selector, resourceVersion: pods.resourceVersion)
+        let scope = InformerScope(CoreV1.Pod.resource, namespace: namespace, labelSelector: selector)
+        let feed = ObjectFeed(scope, client: session.client) { CoreV1.Pod(underlying: $0) }
         return try await withThrowingTaskGroup(of: CoreV1.Pod?.self) { group in
             group.addTask {
-                let events = try await session.client.watch(CoreV1.Pod.self, namespace: namespace, options)
-                for try await event in events {
-                    switch event {
-                    case .added(let pod), .modified(let pod): return pod
-                    case .deleted, .bookmark: break
-                    }
+                var found: CoreV1.Pod?
+                try await feed.wait(from: pods.resourceVersion, clock: SystemWallClock()) { change in
+                    found = change.present.first
+                    return found != nil
                 }
-                return nil
+                return found
             }
             group.addTask {
                 try await SystemWallClock().sleep(for: timeout)

@@ -44,34 +44,18 @@ struct RolloutStatusCommand: SessionCommand {
         watches: Bool,
         _ session: Session
     ) async throws {
-        let metadata = workload.object.objectMeta
-        let resource = workload.resource.groupVersionResource
-        var object = workload.object
-        while true {
+        func show(_ object: Message) throws -> Bool {
             let status = try RolloutStatus(object, kind: workload.resource.kind, revision: revision)
             session.terminal.write(status.text + "\n")
-            guard watches, !status.isDone else { return }
-            let options = WatchOptions(
-                fieldSelector: "metadata.name=\(metadata.name)",
-                resourceVersion: object.objectMeta.resourceVersion
-            )
-            let events = try await session.client.watch(resource, namespace: metadata.namespace, options)
-            if let next = try await Self.next(events) {
-                object = next
-            } else {
-                object = try await session.client.get(resource, namespace: metadata.namespace, name: metadata.name)
-            }
+            return status.isDone
         }
-    }
-
-    private static func next(_ events: WatchStream<Message>) async throws -> Message? {
-        for try await event in events {
-            switch event {
-            case .added(let object), .modified(let object): return object
-            case .deleted: throw CommandError("object has been deleted")
-            case .bookmark: continue
-            }
+        guard try !show(workload.object), watches else { return }
+        let metadata = workload.object.objectMeta
+        let scope = InformerScope(workload.resource.groupVersionResource, object: ObjectKey(metadata))
+        let feed = ObjectFeed(scope, client: session.client) { $0 }
+        try await feed.wait(from: metadata.resourceVersion, clock: SystemWallClock()) { change in
+            guard let object = change.present.first else { throw CommandError("object has been deleted") }
+            return try show(object)
         }
-        return nil
     }
 }

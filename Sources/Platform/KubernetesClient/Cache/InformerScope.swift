@@ -24,6 +24,11 @@ package struct InformerScope: Hashable, Sendable {
         self.fieldSelector = fieldSelector
     }
 
+    /// Describes the scope of a single object.
+    package init(_ resource: GroupVersionResource, object key: ObjectKey) {
+        self.init(resource, namespace: key.namespace.nonEmpty, fieldSelector: "metadata.name=\(key.name)")
+    }
+
     /// Hashes only the resource's name, which tells nearly all scopes apart: every read of a cache pays for it.
     package func hash(into hasher: inout Hasher) {
         hasher.combine(self.resource.group)

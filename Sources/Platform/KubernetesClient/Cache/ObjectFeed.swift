@@ -1,125 +1,151 @@
 package import Core
-package import Documents
-package import KubernetesAPI
+internal import KubernetesAPI
 package import Logging
-package import Wire
 
-/// A list and watch without a cache, for a reader that keeps its own digest of each object. Use it if the objects are
-/// too many to hold, or are custom resources, of which informers have only the metadata.
+/// The one loop that lists a collection, watches it, resumes the watch, and lists again if its history is gone.
+///
+/// It has no cache: informers fill theirs from it. Use it directly to wait for something, or to keep a digest of
+/// objects that are too many to hold, or are custom resources, of which informers have only the metadata.
 package struct ObjectFeed<Digest: Sendable>: Sendable {
     /// A change to the collection.
     package enum Change: Sendable {
-        /// The complete list, which replaces all earlier objects. It is empty if the resource is not served.
+        /// The complete list, which replaces all earlier objects.
         case replace([Digest])
         case upsert(Digest)
         /// The last state of a deleted object.
         case remove(Digest)
-    }
 
-    private typealias Receiver = (_ version: String, Change?) -> Void
-
-    private let scope: InformerScope
-    private let page: @Sendable (ListOptions) async throws -> ObjectList<Digest>
-    private let watch: @Sendable (WatchOptions, Receiver) async throws -> Void
-
-    /// A feed of a built-in type.
-    package init<T: TypedMessage>(
-        of type: T.Type,
-        labelSelector: String = "",
-        client: KubernetesClient,
-        digest: @escaping @Sendable (T) -> Digest
-    ) throws {
-        let resource = try KubernetesClient.resource(of: T.self)
-        self.scope = InformerScope(resource, labelSelector: labelSelector)
-        self.page = { try await client.list(resource, namespace: nil, $0).compactMap { digest(T(underlying: $0)) } }
-        self.watch = { options, receive in
-            for try await event in try await client.watch(resource, namespace: nil, options) {
-                switch event {
-                case .added(let object), .modified(let object):
-                    let typed = T(underlying: object)
-                    receive(typed.objectMeta.resourceVersion, .upsert(digest(typed)))
-                case .deleted(let object):
-                    let typed = T(underlying: object)
-                    receive(typed.objectMeta.resourceVersion, .remove(digest(typed)))
-                case .bookmark(let version, _):
-                    receive(version, nil)
-                }
+        /// The objects that the change shows to exist.
+        package var present: [Digest] {
+            switch self {
+            case .replace(let all): all
+            case .upsert(let one): [one]
+            case .remove: []
             }
         }
     }
 
-    /// A feed of a custom resource, in JSON.
-    package init(
-        of resource: GroupVersionResource,
-        client: KubernetesClient,
-        digest: @escaping @Sendable (JSONValue) -> Digest
-    ) {
-        self.scope = InformerScope(resource)
-        self.page = { options in
-            var request = APIRequest(.list, resource)
-            request.query = options.query
-            let list = try await client.json(request)
-            return ObjectList(
-                items: (list["items"]?.array ?? []).map(digest),
-                resourceVersion: list["metadata"]?["resourceVersion"]?.string ?? "",
-                continueToken: list["metadata"]?["continue"]?.string ?? ""
-            )
-        }
-        self.watch = { options, receive in
-            var request = APIRequest(.watch, resource)
-            request.query = options.query
-            for try await event in try await client.jsonEvents(request) {
-                guard let object = event["object"], let version = object["metadata"]?["resourceVersion"]?.string
-                else { continue }
-                switch event["type"]?.string {
-                case "ADDED", "MODIFIED": receive(version, .upsert(digest(object)))
-                case "DELETED": receive(version, .remove(digest(object)))
-                default: receive(version, nil)
-                }
-            }
-        }
+    /// A report of the loop.
+    enum Report {
+        case listed(ObjectList<Digest>)
+        /// An event of the watch; never `.replace`.
+        case changed(Change)
+        case watchEnded
+        case failed(any Error, whileListing: Bool)
     }
 
-    /// Passes the list and then every change to `handle`, in order, until cancelled.
+    /// Takes a watch event, which is a bookmark if it has no change. Returns false to end the watch.
+    typealias Receiver = (_ version: String?, Change?) -> Bool
+
+    let scope: InformerScope
+    /// The number of objects on a page of the list; 0 for all at once.
+    let pageSize: Int
+    let page: @Sendable (ListOptions) async throws -> ObjectList<Digest>
+    let watch: @Sendable (WatchOptions, Receiver) async throws -> Void
+
+    /// Passes the list and then every change to `handle`, in order, until cancelled. Failures are retried with backoff.
+    /// A resource that is not served counts as empty.
     package func run(clock: any WallClock, seed: UInt64, logger: Logger, handle: (Change) -> Void) async throws {
-        var reflector = Reflector(seed: seed)
-        while true {
-            try Task.checkCancellation()
+        try await self.follow(clock: clock, seed: seed, relistsIfUnserved: true) { report in
+            switch report {
+            case .listed(let list): handle(.replace(list.items))
+            case .changed(let change): handle(change)
+            case .watchEnded: break
+            case .failed(let error, _):
+                if (error as? StatusError)?.isNotFound == true { handle(.replace([])) }
+                self.log(error, to: logger)
+            }
+            return true
+        }
+    }
+
+    /// Passes the list and then every change to `isOver`, in order, until that returns true or throws.
+    /// - Parameter version: the version of a list that the caller already has, to begin with the changes after it.
+    /// - Throws: the first failure of a request, unless a new list overcomes it.
+    package func wait(
+        from version: String? = nil,
+        clock: any WallClock,
+        until isOver: (Change) throws -> Bool
+    ) async throws {
+        var failure: (any Error)?
+        try await self.follow(from: version, clock: clock, seed: 0) { report in
             do {
-                switch reflector.next(now: clock.steady()) {
+                switch report {
+                case .listed(let list): return try !isOver(.replace(list.items))
+                case .changed(let change): return try !isOver(change)
+                case .failed(let error, _) where (error as? StatusError)?.isExpired != true: throw error
+                case .failed, .watchEnded: return true
+                }
+            } catch {
+                failure = error
+                return false
+            }
+        }
+        if let failure { throw failure }
+    }
+
+    /// Carries out the steps of a `Reflector` until `proceed` returns false.
+    /// - Throws: only `CancellationError`.
+    func follow(
+        from version: String? = nil,
+        clock: any WallClock,
+        seed: UInt64,
+        relistsIfUnserved: Bool = false,
+        proceed: (Report) -> Bool
+    ) async throws {
+        var reflector = Reflector(seed: seed)
+        if let version { reflector.listed(resourceVersion: version) }
+        var goesOn = true
+        while goesOn {
+            try Task.checkCancellation()
+            let step = reflector.next(now: clock.steady())
+            do {
+                switch step {
                 case .pause(let until):
                     try await clock.sleep(for: until - clock.steady())
                 case .list:
                     let list = try await self.list()
                     reflector.listed(resourceVersion: list.resourceVersion)
-                    handle(.replace(list.items))
+                    goesOn = proceed(.listed(list))
                 case .watch(let version):
-                    var options = WatchOptions(labelSelector: self.scope.labelSelector, resourceVersion: version)
-                    options.timeoutSeconds = 300 + Int(seed % 300)
-                    try await self.watch(options) { version, change in
-                        _ = reflector.received(.bookmark(resourceVersion: version, endsInitialEvents: false))
-                        if let change { handle(change) }
+                    try await self.watch(self.watchOptions(from: version, seed: seed)) { version, change in
+                        if let version { reflector.received(resourceVersion: version) }
+                        if let change { goesOn = proceed(.changed(change)) }
+                        return goesOn
                     }
                     reflector.watchEnded(now: clock.steady())
+                    if goesOn { goesOn = proceed(.watchEnded) }
                 }
             } catch {
                 try Task.checkCancellation()
                 let status = error as? StatusError
-                let isUnserved = status?.isNotFound ?? false
-                if isUnserved { handle(.replace([])) }
-                reflector.failed(isExpired: isUnserved || status?.isExpired == true, now: clock.steady())
-                logger.debug(
-                    "list or watch failed",
-                    metadata: [LogKey.resource: "\(self.scope.resource)", LogKey.error: "\(error)"]
-                )
+                let isExpired = status?.isExpired == true || (relistsIfUnserved && status?.isNotFound == true)
+                reflector.failed(isExpired: isExpired, now: clock.steady())
+                goesOn = proceed(.failed(error, whileListing: step == .list))
             }
         }
     }
 
-    /// Lists page by page, so that no more than a page of whole objects is ever held.
+    func log(_ error: any Error, to logger: Logger) {
+        logger.debug(
+            "list or watch failed",
+            metadata: [LogKey.resource: "\(self.scope.resource)", LogKey.error: "\(error)"]
+        )
+    }
+
+    private func watchOptions(from version: String, seed: UInt64) -> WatchOptions {
+        var options = WatchOptions(
+            labelSelector: self.scope.labelSelector,
+            fieldSelector: self.scope.fieldSelector,
+            resourceVersion: version
+        )
+        options.timeoutSeconds = 300 + Int(seed % 300)
+        return options
+    }
+
     private func list() async throws -> ObjectList<Digest> {
-        var options = ListOptions(labelSelector: self.scope.labelSelector)
-        options.limit = 500
+        var options = ListOptions(labelSelector: self.scope.labelSelector, fieldSelector: self.scope.fieldSelector)
+        options.limit = self.pageSize
         var list = try await self.page(options)
         while !list.continueToken.isEmpty {
             options.continueToken = list.continueToken

@@ -1,8 +1,7 @@
 package import Core
-package import Wire
 
 /// A pure state machine that keeps a cache up to date by listing a collection and then watching it. `next` returns the
-/// action to take, and the other methods report its result.
+/// action to take, which `ObjectFeed` carries out, and the other methods report its result.
 ///
 /// Transitions: listing → watching → (the watch ends) watching again → (410: history is gone) listing. Failures are
 /// followed by a pause with exponential backoff.
@@ -15,12 +14,6 @@ package struct Reflector: Sendable {
         case watch(resourceVersion: String)
         /// Wait until this time.
         case pause(until: Instant)
-    }
-
-    /// An update to apply to the cache.
-    package enum Update: Hashable, Sendable {
-        case upsert(Message)
-        case remove(Message)
     }
 
     /// The pause after the first failure.
@@ -63,20 +56,10 @@ package struct Reflector: Sendable {
         self.failures = 0
     }
 
-    /// Records a watch event and returns the update for the cache, if any.
-    package mutating func received(_ event: WatchEvent<Message>) -> Update? {
+    /// Records the version of a watch event.
+    package mutating func received(resourceVersion: String) {
+        self.resourceVersion = resourceVersion
         self.failures = 0
-        switch event {
-        case .added(let object), .modified(let object):
-            self.resourceVersion = Self.version(of: object)
-            return .upsert(object)
-        case .deleted(let object):
-            self.resourceVersion = Self.version(of: object)
-            return .remove(object)
-        case .bookmark(let version, _):
-            self.resourceVersion = version
-            return nil
-        }
     }
 
     /// Records that the watch ended without an error.
@@ -103,10 +86,5 @@ package struct Reflector: Sendable {
         let delay = min(Self.baseDelay * (1 << exponent), Self.maxDelay)
         let jitter = Double.random(in: 0.5...1, using: &self.random)
         self.pausedUntil = now + .nanoseconds(Int64(Double(delay.nanoseconds) * jitter))
-    }
-
-    private static func version(of object: Message) -> String {
-        guard case .message(let metadata) = object[1], case .string(let version) = metadata[6] else { return "" }
-        return version
     }
 }

@@ -130,72 +130,44 @@ package final class SharedInformers: Sendable {
     }
 
     func reflect(_ scope: InformerScope, seed: UInt64) async throws {
-        var reflector = Reflector(seed: seed)
+        let feed = ObjectFeed(scope, client: self.client, digest: self.transform(of: scope))
         var lastForgotten = self.clock.steady()
-        while !Task.isCancelled {
-            switch reflector.next(now: self.clock.steady()) {
-            case .pause(let until):
-                try await self.clock.sleep(for: until - self.clock.steady())
-            case .list:
-                await self.list(scope, &reflector)
-            case .watch(let version):
-                await self.watch(scope, from: version, seconds: 300 + Int(seed % 300), &reflector)
+        try await feed.follow(clock: self.clock, seed: seed) { report in
+            switch report {
+            case .changed(let change):
+                self.apply(change, to: scope)
+                return true
+            case .listed(let list):
+                self.replace(scope, with: list)
+                self.triedToList(scope)
+            case .failed(let error, let whileListing):
+                feed.log(error, to: self.logger)
+                if whileListing { self.triedToList(scope) }
+            case .watchEnded: break
             }
-            guard self.clock.steady() - lastForgotten >= Self.deletionMemory else { continue }
+            guard self.clock.steady() - lastForgotten >= Self.deletionMemory else { return true }
             lastForgotten = self.clock.steady()
             self.apply(to: scope) { store in
                 store.forgetOldDeletions()
                 return nil
             }
-        }
-        throw CancellationError()
-    }
-
-    private func list(_ scope: InformerScope, _ reflector: inout Reflector) async {
-        // One attempt is enough: controllers must not wait for a resource that cannot be listed.
-        defer { self.state.withLock { _ = $0.world.unlisted.remove(scope.resource) } }
-        do {
-            let options = ListOptions(labelSelector: scope.labelSelector, fieldSelector: scope.fieldSelector)
-            let list = try await self.client.list(scope.resource, namespace: scope.namespace, options)
-            reflector.listed(resourceVersion: list.resourceVersion)
-            let items = list.items.map(self.transform(of: scope))
-            let (changes, handlers) = self.state.withLock { state in
-                (
-                    state.world[scope].replace(items, resourceVersion: list.resourceVersion),
-                    state.handlers[scope] ?? []
-                )
-            }
-            for change in changes {
-                for handler in handlers { handler(change) }
-            }
-            self.synced(scope)
-        } catch {
-            self.failed(&reflector, scope: scope, error: error)
+            return true
         }
     }
 
-    private func watch(
-        _ scope: InformerScope,
-        from version: String,
-        seconds: Int,
-        _ reflector: inout Reflector
-    ) async {
-        do {
-            var options = WatchOptions(
-                labelSelector: scope.labelSelector,
-                fieldSelector: scope.fieldSelector,
-                resourceVersion: version
-            )
-            options.timeoutSeconds = seconds
-            let events = try await self.client.watch(scope.resource, namespace: scope.namespace, options)
-            let transform = self.transform(of: scope)
-            for try await event in events {
-                if let update = reflector.received(event.map(transform)) { self.apply(update, to: scope) }
-            }
-            reflector.watchEnded(now: self.clock.steady())
-        } catch {
-            self.failed(&reflector, scope: scope, error: error)
+    private func replace(_ scope: InformerScope, with list: ObjectList<Message>) {
+        let (changes, handlers) = self.state.withLock { state in
+            (state.world[scope].replace(list.items, resourceVersion: list.resourceVersion), state.handlers[scope] ?? [])
         }
+        for change in changes {
+            for handler in handlers { handler(change) }
+        }
+        self.synced(scope)
+    }
+
+    /// One attempt is enough: controllers must not wait for a resource that cannot be listed.
+    private func triedToList(_ scope: InformerScope) {
+        self.state.withLock { _ = $0.world.unlisted.remove(scope.resource) }
     }
 
     /// Caches an object that this process wrote, without waiting for the watch. Later decisions then see the write, so
@@ -218,9 +190,10 @@ package final class SharedInformers: Sendable {
         self.apply(to: InformerScope(resource)) { $0.removeDeleted(key, uid: uid) }
     }
 
-    private func apply(_ update: Reflector.Update, to scope: InformerScope) {
+    private func apply(_ change: ObjectFeed<Message>.Change, to scope: InformerScope) {
         self.apply(to: scope) { store in
-            switch update {
+            switch change {
+            case .replace: return nil
             case .upsert(let object): return store.upsert(object)
             case .remove(let object):
                 let metadata: MetaV1.ObjectMeta = object[1]
@@ -236,16 +209,6 @@ package final class SharedInformers: Sendable {
         }
         guard let change else { return }
         for handler in handlers { handler(change) }
-    }
-
-    private func failed(_ reflector: inout Reflector, scope: InformerScope, error: any Error) {
-        guard !Task.isCancelled else { return }
-        let isExpired = (error as? StatusError)?.isExpired ?? false
-        reflector.failed(isExpired: isExpired, now: self.clock.steady())
-        self.logger.debug(
-            "list or watch failed",
-            metadata: [LogKey.resource: "\(scope.resource)", LogKey.error: "\(error)"]
-        )
     }
 
     private func synced(_ scope: InformerScope) {
