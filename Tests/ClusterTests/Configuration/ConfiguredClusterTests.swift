@@ -68,6 +68,14 @@ struct ConfiguredClusterTests {
         )
     }
 
+    @Test(.isolatedMachine, .needs(TestTools.python)) func aKMSPluginAndAnAuthorizationWebhookComeFromTheFile() throws {
+        let output = try IsolatedMachine.run(
+            "PYTHON=\(TestTools.python)\n" + Self.functions + Self.peers
+                + ShellScript.text("ConfiguredCluster/a-kms-plugin-and-an-authorization-webhook-come-from-the-file")
+        )
+        KubectlScript.compare(output, ["stored": "k8s:enc:kms:v2:vault:", "restart": "secret/kept\nno"])
+    }
+
     @Test(.isolatedMachine, .long) func twoControlPlanesShareAFileAndAnEtcdAcrossAReboot() throws {
         let output = try IsolatedMachine.run(
             Self.functions + Self.peers + Self.provider
