@@ -1,5 +1,4 @@
 import Linux
-import Synchronization
 import TestSupport
 import Testing
 
@@ -67,35 +66,5 @@ import Testing
             #expect(after.bytes >= before.bytes + 100_000)
             #expect(after.inodes == before.inodes + 1)
         }
-    }
-
-    private final class Making: Sendable {
-        let count = Atomic(0)
-        let isOver = Atomic(false)
-    }
-
-    @Test func whatManyWantIsMadeOnce() async throws {
-        let turns = Turns()
-        let making = Making()
-        try await withThrowingTaskGroup(of: Void.self) { group in
-            for _ in 0..<20 {
-                group.addTask {
-                    try await turns.run("layer") {
-                        guard !making.isOver.load(ordering: .relaxed) else { return }
-                        making.count.add(1, ordering: .relaxed)
-                        for _ in 0..<10 { await Task.yield() }
-                        making.isOver.store(true, ordering: .relaxed)
-                    }
-                }
-            }
-            try await group.waitForAll()
-        }
-        #expect(making.count.load(ordering: .relaxed) == 1)
-    }
-
-    @Test func aFailureLeavesTheTurnToTheNext() async throws {
-        let turns = Turns()
-        await #expect(throws: RuntimeError.self) { try await turns.run("x") { throw RuntimeError(.internal, "no") } }
-        #expect(try await turns.run("x") { 7 } == 7)
     }
 }

@@ -108,26 +108,4 @@ import Wire
         #expect(store.sandboxes.id("") == nil)
         #expect(store.sandboxes.id("abd2") == "abd2")
     }
-
-    @Test func operationsOnOneKeyDoNotOverlap() async throws {
-        let operations = SerialOperations()
-        let log = RecordingSystemCalls()
-        try await withThrowingTaskGroup(of: Void.self) { group in
-            for number in 0..<8 {
-                group.addTask {
-                    try await operations.run("key") {
-                        try log.unmount("begin \(number)")
-                        await Task.yield()
-                        try log.unmount("end \(number)")
-                    }
-                }
-            }
-            try await group.waitForAll()
-        }
-        let calls = log.calls
-        #expect(calls.count == 16)
-        for index in stride(from: 0, to: 16, by: 2) {
-            #expect(calls[index].dropFirst(14) == calls[index + 1].dropFirst(12))
-        }
-    }
 }

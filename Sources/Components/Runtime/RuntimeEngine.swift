@@ -37,7 +37,7 @@ final class RuntimeEngine: Sendable {
             instance: configuration.address,
             clock: context.clock
         )
-        let operations = SerialOperations()
+        let operations = KeyedLock()
         self.events = EventHub(records: records, clock: context.clock)
         self.tasks = ContainerTasks(context: context, records: records, shims: shims, handlers: self.handlers)
         self.monitor = ExitMonitor(

@@ -9,7 +9,7 @@ struct RuntimeRecovery: Sendable {
     let records: RecordStore
     let images: ImageStore
     let shims: ShimTable
-    let operations: SerialOperations
+    let operations: KeyedLock
     let tasks: ContainerTasks
     let monitor: ExitMonitor
     let namespaces: SandboxNamespaces
@@ -70,7 +70,7 @@ struct RuntimeRecovery: Sendable {
     private func takeUp(_ record: ContainerRecord) async {
         // This is serialized with other operations: the container may have started without that being recorded, and
         // must not be started again.
-        let state = try? await self.operations.run(record.id) {
+        let state = try? await self.operations.runToEnd(record.id) {
             let state = await self.tasks.status(of: record.id)
             if record.state == .created, state == .running {
                 self.records.containers.note(record.id) {
@@ -121,7 +121,7 @@ struct RuntimeRecovery: Sendable {
         // Until an exit is written to disk, the shim must keep the task so that a restarted runtime can learn of it.
         let isWritten = (try? await BlockingWork.run { try self.records.catchUp() }) != nil
         for id in self.records.containers.all.map(\.id) {
-            try? await self.operations.run(id) {
+            try? await self.operations.runToEnd(id) {
                 guard let record = self.records.containers[id] else { return }
                 let isOrphan = self.records.sandboxes[record.sandboxID] == nil
                 if isOrphan || record.state == .creating { return try await self.tasks.forget(container: id) }
@@ -129,7 +129,7 @@ struct RuntimeRecovery: Sendable {
             }
         }
         for id in self.records.sandboxes.all.map(\.id) {
-            try? await self.operations.run(id) {
+            try? await self.operations.runToEnd(id) {
                 guard self.records.sandboxes[id]?.isComplete == false else { return }
                 try await self.sandboxes.forget(sandbox: id)
             }

@@ -16,8 +16,8 @@ final class ClaimManager: Sendable {
     private let lookup: Lookup
     /// The records, by claim UID.
     private let records: Mutex<[String: ClaimRecord]>
-    /// The claims that are being worked on, each with the tasks that wait for it.
-    private let turns = Mutex<[String: [CheckedContinuation<Void, Never>]]>([:])
+    /// The lock of each claim, by its UID.
+    private let turns = KeyedLock()
 
     /// Reads the records of an earlier run. Blocking.
     init(directory: String, drivers: DRADrivers, lookup: @escaping Lookup) throws {
@@ -43,7 +43,7 @@ final class ClaimManager: Sendable {
             }
             let claim = try await self.claim(name, of: pod, isGenerated: reference == .generated(name))
             guard used.contains(entry.name) else { continue }
-            devices[entry.name] = try await self.inTurn(claim.metadata.uid) {
+            devices[entry.name] = try await self.turns.with(claim.metadata.uid) {
                 try await self.prepare(ClaimRecord(claim), for: pod.metadata.uid)
             }
         }
@@ -69,7 +69,7 @@ final class ClaimManager: Sendable {
             let ended = record.pods.filter(hasEnded)
             guard !ended.isEmpty else { continue }
             do {
-                try await self.inTurn(uid) { try await self.release(uid, from: ended) }
+                try await self.turns.with(uid) { try await self.release(uid, from: ended) }
             } catch {
                 failure = failure ?? error
             }
@@ -136,25 +136,6 @@ final class ClaimManager: Sendable {
     private func save(_ record: ClaimRecord) async throws {
         try await FileThreads.run { try record.write(to: self.directory) }
         self.records.withLock { $0[record.reference.uid] = record.pods.isEmpty ? nil : record }
-    }
-
-    private func inTurn<Answer>(_ uid: String, _ work: () async throws -> Answer) async rethrows -> Answer {
-        await withCheckedContinuation { waiter in
-            let isFree = self.turns.withLock { turns in
-                let isFree = turns[uid] == nil
-                turns[uid] = turns[uid].map { $0 + [waiter] } ?? []
-                return isFree
-            }
-            if isFree { waiter.resume() }
-        }
-        defer {
-            self.turns.withLock { turns in
-                let next = turns[uid]?.first
-                turns[uid] = next == nil ? nil : turns[uid].map { Array($0.dropFirst()) }
-                return next
-            }?.resume()
-        }
-        return try await work()
     }
 }
 

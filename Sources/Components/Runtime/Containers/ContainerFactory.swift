@@ -7,7 +7,7 @@ struct ContainerFactory: Sendable {
     let records: RecordStore
     let images: ImageStore
     let shims: ShimTable
-    let operations: SerialOperations
+    let operations: KeyedLock
     let events: EventHub
     let tasks: ContainerTasks
     let monitor: ExitMonitor
@@ -23,7 +23,7 @@ struct ContainerFactory: Sendable {
         guard !config.metadata.name.isEmpty else { throw RuntimeError(.invalidArgument, "container has no name") }
         let name = config.metadata
         // Identical requests are serialized, so that the second sees the result of the first.
-        return try await self.operations.run("container \(sandboxID)/\(name.name)/\(name.attempt)") {
+        return try await self.operations.runToEnd("container \(sandboxID)/\(name.name)/\(name.attempt)") {
             if let present = try await self.presentContainer(name, in: sandboxID) { return present }
             return try await self.makeContainer(config, in: sandbox)
         }
@@ -33,7 +33,7 @@ struct ContainerFactory: Sendable {
     private func presentContainer(_ name: CRI.ContainerMetadata, in sandboxID: String) async throws -> String? {
         let found = self.records.containers.first { $0.sandboxID == sandboxID && $0.config.metadata == name }
         guard let found else { return nil }
-        return try await self.operations.run(found.id) {
+        return try await self.operations.runToEnd(found.id) {
             switch self.records.containers[found.id]?.state {
             // It was removed meanwhile.
             case nil: return nil
@@ -70,7 +70,7 @@ struct ContainerFactory: Sendable {
             user: user
         )
         record.layers += try config.mounts.compactMap(self.images.find(volume:)).flatMap(\.layers)
-        return try await self.operations.run(id) { [record] in
+        return try await self.operations.runToEnd(id) { [record] in
             try self.records.containers.insert(record)
             do {
                 try await self.make(record, in: sandbox, image: imageConfiguration, layers: layers)

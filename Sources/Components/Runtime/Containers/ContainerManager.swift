@@ -8,7 +8,7 @@ struct ContainerManager: Sendable {
     let context: RuntimeContext
     let records: RecordStore
     let shims: ShimTable
-    let operations: SerialOperations
+    let operations: KeyedLock
     let events: EventHub
     let tasks: ContainerTasks
     let monitor: ExitMonitor
@@ -18,7 +18,7 @@ struct ContainerManager: Sendable {
         guard let id = self.records.containers.id(id) else {
             throw RuntimeError(.notFound, "container \(id) not found")
         }
-        try await self.operations.run(id) {
+        try await self.operations.runToEnd(id) {
             guard let record = self.records.containers[id] else {
                 throw RuntimeError(.notFound, "container \(id) not found")
             }
@@ -93,7 +93,7 @@ struct ContainerManager: Sendable {
     func removeContainer(_ id: String) async throws {
         guard let id = self.records.containers.id(id) else { return }
         try await self.stopContainer(id, graceSeconds: 0)
-        try await self.operations.run(id) {
+        try await self.operations.runToEnd(id) {
             guard let record = self.records.containers[id] else { return }
             try await self.tasks.forget(container: id)
             self.events.publish(.containerDeletedEvent, of: id, sandbox: record.sandboxID)
@@ -107,7 +107,7 @@ struct ContainerManager: Sendable {
         guard let id = self.records.containers.id(id) else {
             throw RuntimeError(.notFound, "container \(id) not found")
         }
-        try await self.operations.run(id) {
+        try await self.operations.runToEnd(id) {
             guard let record = self.records.containers[id] else {
                 throw RuntimeError(.notFound, "container \(id) not found")
             }

@@ -13,7 +13,7 @@ final class ExitMonitor: Sendable {
     private let context: RuntimeContext
     private let records: RecordStore
     private let shims: ShimTable
-    private let operations: SerialOperations
+    private let operations: KeyedLock
     private let events: EventHub
     private let tasks: ContainerTasks
     private let exits = ExitBoard()
@@ -23,7 +23,7 @@ final class ExitMonitor: Sendable {
         context: RuntimeContext,
         records: RecordStore,
         shims: ShimTable,
-        operations: SerialOperations,
+        operations: KeyedLock,
         events: EventHub,
         tasks: ContainerTasks
     ) {
@@ -91,7 +91,7 @@ final class ExitMonitor: Sendable {
         // Until the exit is written to disk, the shim must keep the task so that a restarted runtime can learn of it.
         guard isWritten else { return }
         // The mount, the cgroup and the OCI runtime's state are of no use any more; the writable layer stays.
-        try? await self.operations.run(id) { await self.tasks.discard(id) }
+        try? await self.operations.runToEnd(id) { await self.tasks.discard(id) }
     }
 
     /// Records a container whose program could not be executed as exited.

@@ -84,7 +84,18 @@ extension ImageStore {
         if let digest = ImageDigest(name), self.content.contains(digest) { return digest }
         let bytes = try await client.manifest(name)
         // The write is serialized, because concurrent pulls would write the same file.
-        return try await self.turns.run(ImageDigest(of: bytes).description) { try self.content.store(bytes) }
+        return try await self.inTurn(ImageDigest(of: bytes).description) {
+            try await BlockingWork.run { try self.content.store(bytes) }
+        }
+    }
+
+    /// Runs `body` while holding the lock for `key`, unless the caller was cancelled meanwhile. It checks first whether
+    /// its work is still needed, so that work that many pulls want at once is done only once.
+    private func inTurn<Result>(_ key: String, _ body: () async throws -> Result) async throws -> Result {
+        try await self.turns.with(key) {
+            try Task.checkCancellation()
+            return try await body()
+        }
     }
 
     /// Throws if the missing blobs do not fit, before their download fills the disk in vain.
@@ -103,7 +114,7 @@ extension ImageStore {
         _ client: RegistryClient
     ) async throws {
         guard let (descriptor, layer) = layers.last else { return }
-        try await self.turns.run(layer.name) {
+        try await self.inTurn(layer.name) {
             let isThere = self.layers.contains(layer)
             let unpacked = try await self.fetch(descriptor, unpacking: isThere ? nil : layer, client)
             guard !isThere else { return }
@@ -127,7 +138,7 @@ extension ImageStore {
         unpacking layer: LayerStore.Layer? = nil,
         _ client: RegistryClient
     ) async throws -> LayerStore.Unpacked? {
-        try await self.turns.run(descriptor.digest.description) {
+        try await self.inTurn(descriptor.digest.description) {
             // Another pull may have fetched it meanwhile.
             guard !self.content.contains(descriptor.digest) else { return nil }
             let file = try ArrivingFile(path: "\(self.paths.ingest)/blob-\(RandomID.make())")

@@ -15,7 +15,7 @@ package final class ImageStore: Sendable {
     let clock: any WallClock
     var room: DiskRoom { DiskRoom(directory: self.paths.root) }
     /// Serializes the work that concurrent pulls share: on blobs by digest, and on layers by name.
-    let turns = Turns()
+    let turns = KeyedLock()
 
     private struct Cache {
         var index = ImageIndex()

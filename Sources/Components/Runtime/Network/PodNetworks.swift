@@ -9,12 +9,12 @@ internal import Wire
 final class PodNetworks: Sendable {
     private let context: RuntimeContext
     private let records: RecordStore
-    private let operations: SerialOperations
+    private let operations: KeyedLock
     private let monitor: ExitMonitor
     private let configurations: NetworkConfigurations
     private let plugins: NetworkPlugins
 
-    init(context: RuntimeContext, records: RecordStore, operations: SerialOperations, monitor: ExitMonitor) {
+    init(context: RuntimeContext, records: RecordStore, operations: KeyedLock, monitor: ExitMonitor) {
         self.context = context
         self.records = records
         self.operations = operations
@@ -121,7 +121,7 @@ final class PodNetworks: Sendable {
     /// - Returns: whether the pod has its network again, or needs none any more.
     private func reattach(_ id: String, _ missing: Set<String>, isFirstTry: Bool) async -> Bool {
         do {
-            guard try await self.operations.run(id, { try await self.reattach(id) }) else { return true }
+            guard try await self.operations.runToEnd(id, { try await self.reattach(id) }) else { return true }
             self.context.logger.warning(
                 "pod network reattached",
                 metadata: ["sandbox.id": "\(id)", "missing": "\(missing.sorted().joined(separator: ", "))"]

@@ -7,7 +7,7 @@ struct SandboxManager: Sendable {
     let records: RecordStore
     let shims: ShimTable
     let handlers: RuntimeHandlers
-    let operations: SerialOperations
+    let operations: KeyedLock
     let events: EventHub
     let tasks: ContainerTasks
     let monitor: ExitMonitor
@@ -24,7 +24,7 @@ struct SandboxManager: Sendable {
         let name = config.metadata
         // Identical requests are serialized, so that the second sees the result of the first.
         let turn = "sandbox \(name.namespace)/\(name.name)/\(name.uid)/\(name.attempt)"
-        return try await self.operations.run(turn) {
+        return try await self.operations.runToEnd(turn) {
             if let present = try await self.presentSandbox(name) { return present }
             return try await self.makeSandbox(config, handler: handler)
         }
@@ -33,7 +33,7 @@ struct SandboxManager: Sendable {
     /// Returns the ID of the sandbox that an earlier request with the same metadata created, if any.
     private func presentSandbox(_ name: CRI.PodSandboxMetadata) async throws -> String? {
         guard let found = self.records.sandboxes.first(where: { $0.config.metadata == name }) else { return nil }
-        return try await self.operations.run(found.id) {
+        return try await self.operations.runToEnd(found.id) {
             // It may have been removed meanwhile.
             guard let present = self.records.sandboxes[found.id] else { return nil }
             guard present.isComplete else {
@@ -58,7 +58,7 @@ struct SandboxManager: Sendable {
             createdAt: self.context.now,
             cgroupParent: parent.isEmpty ? "\(self.context.configuration.cgroupParent)/\(id)" : parent
         )
-        return try await self.operations.run(id) {
+        return try await self.operations.runToEnd(id) {
             try self.records.sandboxes.insert(record)
             do {
                 try await self.make(record)
@@ -113,12 +113,12 @@ struct SandboxManager: Sendable {
                 group.addTask {
                     try await self.containers.stopContainer(container.id, graceSeconds: 0)
                     // The shim takes down what it made for the container before it goes itself.
-                    try await self.operations.run(container.id) { await self.tasks.discard(container.id) }
+                    try await self.operations.runToEnd(container.id) { await self.tasks.discard(container.id) }
                 }
             }
             try await group.waitForAll()
         }
-        try await self.operations.run(id) {
+        try await self.operations.runToEnd(id) {
             guard let record = self.records.sandboxes[id] else { return }
             try await BlockingWork.run(.plugins) { try self.networks.release(record) }
             self.records.sandboxes.note(id) {
@@ -138,7 +138,7 @@ struct SandboxManager: Sendable {
         for container in self.records.containers(ofSandbox: id) {
             try await self.containers.removeContainer(container.id)
         }
-        try await self.operations.run(id) {
+        try await self.operations.runToEnd(id) {
             let record = self.records.sandboxes[id]
             try await self.forget(sandbox: id)
             self.events.publish(.containerDeletedEvent, of: id, sandbox: id, record: record)
