@@ -74,11 +74,11 @@ extension KeyValue {
     }
 
     private static func size(_ field: [UInt8]) -> Int {
-        field.isEmpty ? 0 : 1 + RecordWriter.size(ofVarint: UInt64(field.count)) + field.count
+        field.isEmpty ? 0 : 1 + Varint.size(of: UInt64(field.count)) + field.count
     }
 
     private static func size(_ number: Int64) -> Int {
-        number == 0 ? 0 : 1 + RecordWriter.size(ofVarint: UInt64(bitPattern: number))
+        number == 0 ? 0 : 1 + Varint.size(of: UInt64(bitPattern: number))
     }
 
     private static func write(_ tag: UInt8, _ field: [UInt8], to writer: inout RecordWriter) {
@@ -100,16 +100,7 @@ private struct ProtobufReader {
     var position: Int
 
     mutating func varint(in bytes: Span<UInt8>) -> UInt64? {
-        var result: UInt64 = 0
-        var shift: UInt64 = 0
-        while self.position < bytes.count, shift < 64 {
-            let byte = bytes[self.position]
-            self.position += 1
-            result |= UInt64(byte & 0x7F) << shift
-            if byte < 0x80 { return result }
-            shift += 7
-        }
-        return nil
+        Varint.read(at: &self.position, end: bytes.count) { bytes[$0] }
     }
 
     mutating func bytes(in bytes: Span<UInt8>) -> [UInt8]? {

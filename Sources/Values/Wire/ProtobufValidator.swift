@@ -134,15 +134,7 @@ struct ProtobufValidator {
     }
 
     private func varint(_ position: inout Int, end: Int, schema: MessageSchema) throws(WireError) -> UInt64 {
-        var result: UInt64 = 0
-        var shift: UInt64 = 0
-        while position < end, shift < 70 {
-            let byte = self.bytes[position]
-            position += 1
-            result |= UInt64(byte & 0x7F) << min(shift, 63)
-            if byte < 0x80 { return result }
-            shift += 7
-        }
+        if let number = Varint.read(at: &position, end: end, from: { self.bytes[$0] }) { return number }
         throw WireError(code: .truncated, message: "\(schema.name): a number runs past the end")
     }
 

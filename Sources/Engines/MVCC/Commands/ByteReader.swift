@@ -17,13 +17,9 @@ struct ByteReader {
     }
 
     mutating func number() throws(MVCCError) -> Int64 {
-        var result: UInt64 = 0
-        for shift in stride(from: UInt64(0), to: 64, by: 7) {
-            let byte = try self.byte()
-            result |= UInt64(byte & 0x7F) << shift
-            if byte < 0x80 { return Int64(bitPattern: result >> 1) ^ -Int64(bitPattern: result & 1) }
-        }
-        throw Self.broken
+        let zigzag = Varint.read(at: &self.position, end: self.bytes.count) { self.bytes[$0] }
+        guard let zigzag else { throw Self.broken }
+        return Int64(bitPattern: zigzag >> 1) ^ -Int64(bitPattern: zigzag & 1)
     }
 
     mutating func field() throws(MVCCError) -> [UInt8] {

@@ -14,12 +14,7 @@ struct ByteWriter {
 
     mutating func write(_ number: Int64) {
         // Zigzag, so that small negative numbers are short too.
-        var rest = UInt64(bitPattern: (number << 1) ^ (number >> 63))
-        while rest >= 0x80 {
-            self.bytes.append(UInt8(truncatingIfNeeded: rest) | 0x80)
-            rest >>= 7
-        }
-        self.bytes.append(UInt8(rest))
+        self.bytes.appendVarint(UInt64(bitPattern: (number << 1) ^ (number >> 63)))
     }
 
     mutating func write(_ field: [UInt8]) {

@@ -20,23 +20,13 @@ struct RecordWriter: ~Copyable {
     }
 
     mutating func write(varint number: UInt64) {
-        var rest = number
-        while rest >= 0x80 {
-            self.write(UInt8(truncatingIfNeeded: rest) | 0x80)
-            rest >>= 7
-        }
-        self.write(UInt8(rest))
+        Varint.write(number) { self.write($0) }
     }
 
     mutating func write(_ bytes: [UInt8]) {
         UnsafeMutableRawBufferPointer(rebasing: self.buffer[self.position..<self.position + bytes.count])
             .copyBytes(from: bytes)
         self.position += bytes.count
-    }
-
-    /// The size of a varint in bytes.
-    static func size(ofVarint number: UInt64) -> Int {
-        (UInt64.bitWidth - (number | 1).leadingZeroBitCount + 6) / 7
     }
 
     /// Returns the bytes that `fill` writes. It must write exactly `count` bytes.

@@ -17,18 +17,9 @@ struct EtcdFieldReader {
 
     var isAtEnd: Bool { self.position == self.end }
 
-    /// Reads a varint: a field's tag or a number.
+    /// Reads a varint: a field's tag or a number. It has nine bytes at most, so it fits an `Int64`.
     mutating func number() -> UInt64? {
-        var result: UInt64 = 0
-        var shift: UInt64 = 0
-        while self.position < self.end, shift < 63 {
-            let byte = self.bytes[self.position]
-            self.position += 1
-            result |= UInt64(byte & 0x7F) << shift
-            if byte < 0x80 { return result }
-            shift += 7
-        }
-        return nil
+        Varint.read(at: &self.position, end: min(self.end, self.position + 9)) { self.bytes[$0] }
     }
 
     mutating func flag() -> Bool? {

@@ -9,7 +9,7 @@ struct EtcdFieldWriter {
     mutating func write(_ number: UInt8, _ value: UInt64) {
         guard value != 0 else { return }
         self.bytes.append(number << 3)
-        self.writeVarint(value)
+        self.bytes.appendVarint(value)
     }
 
     mutating func write(_ number: UInt8, _ value: Int64) {
@@ -29,15 +29,6 @@ struct EtcdFieldWriter {
     /// Writes the tag and length prefix for a message of `count` bytes.
     mutating func writePrefix(_ number: UInt8, count: Int) {
         self.bytes.append(number << 3 | 2)
-        self.writeVarint(UInt64(count))
-    }
-
-    private mutating func writeVarint(_ number: UInt64) {
-        var rest = number
-        while rest >= 0x80 {
-            self.bytes.append(UInt8(truncatingIfNeeded: rest) | 0x80)
-            rest >>= 7
-        }
-        self.bytes.append(UInt8(rest))
+        self.bytes.appendVarint(UInt64(count))
     }
 }

@@ -36,22 +36,16 @@ struct EtcdStoredValues {
             self.written += 1
             target[position] = Self.tag
             position += 1
-            var length = value.count
-            while length >= 0x80 {
-                target[position] = UInt8(truncatingIfNeeded: length) | 0x80
+            Varint.write(UInt64(value.count)) { byte in
+                target[position] = byte
                 position += 1
-                length >>= 7
             }
-            target[position] = UInt8(length)
-            position += 1
             UnsafeMutableRawBufferPointer(rebasing: target[position..<position + value.count]).copyMemory(from: value)
             position += value.count
         }
     }
 
     private static func encodedCount(_ length: Int) -> Int {
-        var (bytes, rest) = (2 + length, length >> 7)
-        while rest > 0 { (bytes, rest) = (bytes + 1, rest >> 7) }
-        return bytes
+        1 + Varint.size(of: UInt64(length)) + length
     }
 }

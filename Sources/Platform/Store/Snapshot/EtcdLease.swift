@@ -20,7 +20,9 @@ struct EtcdLease: Hashable, Sendable {
         while position < bytes.count {
             let tag = bytes[position]
             position += 1
-            guard [0x08, 0x10, 0x18].contains(tag), let number = Self.varint(bytes, &position) else { return nil }
+            guard [0x08, 0x10, 0x18].contains(tag),
+                let number = Varint.read(at: &position, end: bytes.count, from: { bytes[$0] })
+            else { return nil }
             if tag == 0x08 { self.id = Int64(bitPattern: number) }
             if tag == 0x10 { self.timeToLive = Int64(bitPattern: number) }
             if tag == 0x18 { self.remaining = Int64(bitPattern: number) }
@@ -32,24 +34,8 @@ struct EtcdLease: Hashable, Sendable {
         let fields = [(UInt8(0x08), self.id), (0x10, self.timeToLive), (0x18, self.remaining)]
         for (tag, number) in fields where number != 0 {
             bytes.append(tag)
-            var rest = UInt64(bitPattern: number)
-            while rest >= 0x80 {
-                bytes.append(UInt8(truncatingIfNeeded: rest) | 0x80)
-                rest >>= 7
-            }
-            bytes.append(UInt8(rest))
+            bytes.appendVarint(UInt64(bitPattern: number))
         }
         return bytes
-    }
-
-    private static func varint(_ bytes: Span<UInt8>, _ position: inout Int) -> UInt64? {
-        var number: UInt64 = 0
-        for shift in stride(from: UInt64(0), to: 64, by: 7) where position < bytes.count {
-            let byte = bytes[position]
-            position += 1
-            number |= UInt64(byte & 0x7F) << shift
-            if byte < 0x80 { return number }
-        }
-        return nil
     }
 }

@@ -13,15 +13,7 @@ extension ProtobufJSONEncoder {
     }
 
     private func longVarint(_ position: inout Int, _ end: Int) throws(Unreadable) -> UInt64 {
-        var result: UInt64 = 0
-        var shift: UInt64 = 0
-        while position < end, shift < 70 {
-            let byte = self.input[position]
-            position += 1
-            result |= UInt64(byte & 0x7F) << min(shift, 63)
-            if byte < 0x80 { return result }
-            shift += 7
-        }
+        if let number = Varint.read(at: &position, end: end, from: { self.input[$0] }) { return number }
         throw Unreadable()
     }
 

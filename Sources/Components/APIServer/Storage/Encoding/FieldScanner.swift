@@ -49,15 +49,6 @@ struct FieldScanner {
     }
 
     private mutating func varint(in bytes: Span<UInt8>) -> UInt64? {
-        var value: UInt64 = 0
-        var shift: UInt64 = 0
-        while self.position < self.end, shift < 64 {
-            let byte = bytes[self.position]
-            self.position += 1
-            value |= UInt64(byte & 0x7f) << shift
-            if byte & 0x80 == 0 { return value }
-            shift += 7
-        }
-        return nil
+        Varint.read(at: &self.position, end: self.end) { bytes[$0] }
     }
 }

@@ -97,16 +97,6 @@ struct StoredEnvelope: Hashable {
 }
 
 extension [UInt8] {
-    /// A base-128 number, the lowest seven bits first.
-    mutating func appendVarint(_ value: UInt64) {
-        var rest = value
-        while rest >= 0x80 {
-            self.append(UInt8(truncatingIfNeeded: rest) | 0x80)
-            rest >>= 7
-        }
-        self.append(UInt8(rest))
-    }
-
     /// A length-delimited protobuf field.
     mutating func appendField(_ number: Int, _ content: [UInt8]) {
         self.appendVarint(UInt64(number) << 3 | 2)
