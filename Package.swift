@@ -23,7 +23,6 @@ let x509 = Target.Dependency.product(name: "X509", package: "swift-certificates"
 let jwt = Target.Dependency.product(name: "JWTKit", package: "jwt-kit")
 let arguments = Target.Dependency.product(name: "ArgumentParser", package: "swift-argument-parser")
 let logging = Target.Dependency.product(name: "Logging", package: "swift-log")
-let subprocess = Target.Dependency.product(name: "Subprocess", package: "swift-subprocess")
 let deque = Target.Dependency.product(name: "DequeModule", package: "swift-collections")
 let hashTrees = Target.Dependency.product(name: "HashTreeCollections", package: "swift-collections")
 let heap = Target.Dependency.product(name: "HeapModule", package: "swift-collections")
@@ -119,7 +118,6 @@ let package = Package(
         .package(url: "https://github.com/vapor/jwt-kit.git", from: "5.7.0"),
         .package(url: "https://github.com/apple/swift-argument-parser.git", from: "1.8.0"),
         .package(url: "https://github.com/apple/swift-log.git", from: "1.16.0"),
-        .package(url: "https://github.com/swiftlang/swift-subprocess.git", from: "1.0.0"),
         .package(url: "https://github.com/apple/swift-collections.git", from: "1.6.0"),
     ],
     targets: [
@@ -221,7 +219,7 @@ let package = Package(
             "Kubelet",
             [
                 "Core", "Documents", "Wire", "KubernetesAPI", "APIRules", "Linux", "Identity", "Transport", "RPC",
-                "KubernetesClient", nio, nioPosix, logging, subprocess,
+                "KubernetesClient", nio, nioPosix, logging,
             ]
         ),
         library(
@@ -238,7 +236,6 @@ let package = Package(
             "Proxy",
             [
                 "Core", "Documents", "Wire", "KubernetesAPI", "Linux", "Transport", "KubernetesClient", nio, logging,
-                subprocess,
             ]
         ),
         library(
@@ -276,7 +273,7 @@ let package = Package(
                 "Core", "Documents", "Wire", "KubernetesAPI", "DNSMessages", "Linux", "Signals", "Identity",
                 "Transport", "RPC", "Archives", "Store", "KubernetesClient", "APIServer", "Scheduler", "Controllers",
                 "Kubelet", "Runtime", "Proxy", "DNS", "Ingress", "LocalVolumes", "Balancer", nio, arguments, logging,
-                subprocess, crypto, cryptoExtras, "CCrash",
+                crypto, cryptoExtras, "CCrash",
             ]
         ),
         library(
@@ -293,7 +290,7 @@ let package = Package(
             "Benchmarks",
             [
                 "Core", "Documents", "Wire", "KubernetesAPI", "Linux", "Identity", "Transport", "RPC",
-                "KubernetesClient", "Runtime", "Proxy", "Cluster", nio, arguments, logging, subprocess,
+                "KubernetesClient", "Runtime", "Cluster", nio, arguments, logging,
             ]
         ),
         library(
@@ -357,8 +354,8 @@ let package = Package(
         tests(
             "TransportTests",
             [
-                "Core", "HTTP2", "Streams", "Identity", "Transport", "TestSupport", "TransportTestSupport", nio,
-                logging, subprocess,
+                "Core", "HTTP2", "Streams", "Linux", "Identity", "Transport", "TestSupport", "TransportTestSupport",
+                nio, logging,
             ]
         ),
         tests("RPCTests", ["Core", "Wire", "Transport", "RPC", nio, nioPosix, logging]),
@@ -433,7 +430,10 @@ let package = Package(
         tests("ShimTests", ["Wire", "Shim"]),
         tests(
             "ProxyTests",
-            ["Core", "Documents", "Wire", "KubernetesAPI", "KubernetesClient", "Proxy", "TestSupport", logging]
+            [
+                "Core", "Documents", "Wire", "KubernetesAPI", "Linux", "KubernetesClient", "Proxy", "TestSupport",
+                logging,
+            ]
         ),
         tests(
             "DNSTests",

@@ -1,6 +1,7 @@
 import Core
 import Foundation
 import KubernetesClient
+import Linux
 import Testing
 
 @testable import Proxy
@@ -117,7 +118,7 @@ import Testing
             #expect(try kernel.look() == .whole, "after \(damage)")
         }
         try await nft.apply("get element \(clients) { fd00:244::9 }\n")
-        await #expect(throws: ProxyError.self) { try await nft.apply("flush chain \(place) odd\n") }
+        await #expect(throws: ProgramError.self) { try await nft.apply("flush chain \(place) odd\n") }
 
         // A set of one of our names but of another type cannot be taken over.
         try await nft.remove(table: name, family: .inet)
@@ -127,7 +128,7 @@ import Testing
         maps.update(kept.owner, ports: [])
         try await self.sync(&maps, to: &kernel)
         try await nft.apply("get element \(place) services-v4 { 10.96.0.7 . tcp . 80 }\n")
-        await #expect(throws: ProxyError.self) { try await nft.apply("flush set \(clients)\n") }
+        await #expect(throws: ProgramError.self) { try await nft.apply("flush set \(clients)\n") }
         #expect(try kernel.look() == .whole)
         try await nft.remove(table: name, family: .inet)
     }

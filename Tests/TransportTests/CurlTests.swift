@@ -1,6 +1,6 @@
 import Glibc
+import Linux
 import NIOCore
-import Subprocess
 import Testing
 import Transport
 
@@ -8,13 +8,9 @@ import Transport
 @Suite(.timeLimit(.minutes(1)), .enabled("curl is not installed") { access("/usr/bin/curl", X_OK) == 0 })
 struct CurlTests {
     private static func curl(_ arguments: [String]) async throws -> String {
-        let result = try await Subprocess.run(
-            .name("curl"),
-            arguments: Arguments(["--silent", "--show-error", "--max-time", "20"] + arguments),
-            output: .string(limit: 1 << 20),
-            error: .string(limit: 1 << 16)
-        )
-        return result.standardOutput + result.standardError
+        let options = ["--silent", "--show-error", "--max-time", "20"]
+        let outcome = try await Program(path: "/usr/bin/curl").outcome(options + arguments, outputBytesMax: 1 << 20)
+        return String(decoding: outcome.output + outcome.errors, as: UTF8.self)
     }
 
     private static func url(_ endpoint: HTTPEndpoint, _ scheme: String = "http") -> String {

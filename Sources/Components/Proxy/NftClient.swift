@@ -1,4 +1,5 @@
 internal import Core
+internal import Linux
 
 /// Puts tables into the kernel, each in one transaction of `nft`.
 package struct NftClient: Sendable {

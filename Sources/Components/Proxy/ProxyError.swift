@@ -4,7 +4,7 @@ package struct ProxyError: Error, Sendable, CustomStringConvertible {
     package enum Code: String, Sendable, CaseIterable {
         /// A program is not installed.
         case programMissing
-        /// A program ended with a failure.
+        /// A program did not end in time.
         case programFailed
         /// A kernel setting could not be made.
         case settingFailed

@@ -1,7 +1,7 @@
 internal import CLinux
 
 /// A program to start, with its arguments, environment and standard streams.
-package struct Child {
+package struct Child: Sendable {
     /// The program's path.
     package var path: String
     /// The arguments after `argv[0]`, which is `path`.

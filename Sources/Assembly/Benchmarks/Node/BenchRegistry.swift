@@ -1,5 +1,4 @@
 internal import Linux
-internal import Proxy
 
 /// Debian's registry on loopback, in a directory of the benchmark.
 final class BenchRegistry {

@@ -1,6 +1,5 @@
 internal import Linux
 internal import Logging
-internal import Proxy
 internal import RPC
 internal import Runtime
 internal import Transport
@@ -103,8 +102,8 @@ final class NodeRuntime {
             _ = try await ImageStore(directory: self.directory + "/root/images").importImages(from: layout)
         case .containerd:
             let archive = layout + ".tar"
-            try await Proxy.Program(path: "/bin/tar").run(["-C", layout, "-cf", archive, "."])
-            try await Proxy.Program(path: "/usr/bin/ctr").run([
+            try await Linux.Program(path: "/bin/tar").run(["-C", layout, "-cf", archive, "."])
+            try await Linux.Program(path: "/usr/bin/ctr").run([
                 "-a", self.directory + "/cri.sock", "-n", "k8s.io", "images", "import", archive,
             ]
             )
@@ -146,6 +145,6 @@ final class NodeRuntime {
                 try? LinuxSystemCalls().removeCgroup(group)
             }
         }
-        try? await Proxy.Program(path: "/sbin/ip").run(["link", "delete", Self.bridge(self.program)])
+        try? await Linux.Program(path: "/sbin/ip").run(["link", "delete", Self.bridge(self.program)])
     }
 }

@@ -1,16 +1,10 @@
 internal import Cluster
 internal import KubernetesAPI
 internal import KubernetesClient
+internal import Linux
 internal import NIOCore
-internal import Subprocess
 internal import Transport
 internal import Wire
-
-#if canImport(System)
-    internal import System
-#else
-    internal import SystemPackage
-#endif
 
 /// Looks at a benchmark's cluster as its users do: through its Services, each asked what it is there for.
 struct ClusterObserver {
@@ -62,13 +56,9 @@ struct ClusterObserver {
     }
 
     private static func lookUp(_ name: String, at address: String, expecting answer: String) async -> String {
-        let result = try? await Subprocess.run(
-            .path(FilePath("/bin/busybox")),
-            arguments: ["nslookup", "\(name).svc.cluster.local", address],
-            output: .string(limit: 1 << 16),
-            error: .discarded
-        )
-        let words = result?.standardOutput.split(whereSeparator: \.isWhitespace) ?? []
+        let arguments = ["nslookup", "\(name).svc.cluster.local", address]
+        let outcome = try? await Program(path: "/bin/busybox").outcome(arguments)
+        let words = String(decoding: outcome?.output ?? [], as: UTF8.self).split(whereSeparator: \.isWhitespace)
         return words.contains { $0 == answer } ? answer : self.nothing
     }
 

@@ -2,7 +2,6 @@ internal import ArgumentParser
 internal import Core
 internal import Linux
 internal import Logging
-internal import Proxy
 
 /// Backups at an interval into a directory, of which the newest stay.
 struct BackupSchedule: Hashable, Sendable {

@@ -1,7 +1,6 @@
 internal import Core
 internal import Linux
 internal import Logging
-internal import Proxy
 
 /// Holds `--control-plane-vip` on this machine for as long as its store is the Raft leader. That is one machine at a
 /// time, and one that reaches a quorum.

@@ -1,7 +1,6 @@
 internal import Core
 internal import Glibc
 internal import Linux
-internal import Proxy
 
 /// A machine made of namespaces (network, mounts, PIDs, hostname, IPC), which runs a node like any other machine.
 ///
@@ -131,9 +130,9 @@ package struct LocalNode: Sendable {
         let command = try self.entering([Files.linkTarget(Program.ownPath) ?? "martlet"] + arguments)
         do {
             return try await Program.required("nsenter").output(command)
-        } catch let error as ProxyError {
-            let cause = error.message.firstRange(of: "Error: ").map { error.message[$0.upperBound...] }
-            throw BootstrapError(.process, "\(self.name): \(cause ?? error.message[...])")
+        } catch let error as ProgramError {
+            let cause = error.complaint.firstRange(of: "Error: ").map { error.complaint[$0.upperBound...] }
+            throw BootstrapError(.process, "\(self.name): \(cause ?? error.description[...])")
         }
     }
 

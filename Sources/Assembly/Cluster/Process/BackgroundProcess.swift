@@ -1,7 +1,6 @@
 internal import Core
 internal import Glibc
 internal import Linux
-internal import Proxy
 
 /// Starts this program anew in a session of its own, with its output in the log, and follows it until it says that the
 /// cluster is ready.

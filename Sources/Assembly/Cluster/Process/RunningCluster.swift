@@ -5,7 +5,6 @@ internal import KubernetesClient
 internal import Linux
 internal import Logging
 internal import NIOCore
-internal import Proxy
 internal import Transport
 
 /// A cluster that another process runs: whether it is as this call wants it, and whether it is well.

@@ -1,10 +1,4 @@
-internal import Subprocess
-
-#if canImport(System)
-    internal import System
-#else
-    internal import SystemPackage
-#endif
+internal import Linux
 
 /// The chains that the CNI host port plugin leaves in the `nat` table after its last port is gone; it never removes
 /// them.
@@ -49,13 +43,6 @@ enum HostPortRules {
 
     /// The program's output; nil when it fails or is not installed.
     private static func run(_ program: String, _ arguments: [String]) async -> String? {
-        let result = try? await Subprocess.run(
-            .path(FilePath("/usr/sbin/\(program)")),
-            arguments: Arguments(arguments),
-            output: .string(limit: 1 << 20),
-            error: .discarded
-        )
-        guard let result, result.terminationStatus.isSuccess else { return nil }
-        return result.standardOutput
+        try? await Program(path: "/usr/sbin/\(program)").output(arguments, bytesMax: 1 << 20)
     }
 }

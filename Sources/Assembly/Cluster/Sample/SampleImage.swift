@@ -1,6 +1,5 @@
 package import KubernetesAPI
 internal import Linux
-internal import Proxy
 package import Runtime
 internal import Wire
 

@@ -4,7 +4,6 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Linux
 package import Logging
-internal import Proxy
 internal import Runtime
 internal import Wire
 

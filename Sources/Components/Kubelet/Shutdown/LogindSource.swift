@@ -2,13 +2,6 @@ internal import Core
 internal import Documents
 internal import Linux
 internal import Logging
-internal import Subprocess
-
-#if canImport(System)
-    internal import System
-#else
-    internal import SystemPackage
-#endif
 
 /// Shutdown signals from systemd-logind. A `systemd-inhibit` process holds the inhibitor lock for as long as a `busctl`
 /// process monitors the signals: so the kernel releases the lock whatever happens to the kubelet, and the kubelet
@@ -17,6 +10,7 @@ struct LogindSource: ShutdownSource {
     private static let manager = "org.freedesktop.login1.Manager"
     private static let path = "/org/freedesktop/login1"
     private static let overridePath = "/etc/systemd/logind.conf.d/99-kubelet.conf"
+    private static let signalsMax = 64
 
     /// The time for which a shutdown is inhibited.
     let delay: Duration
@@ -38,32 +32,27 @@ struct LogindSource: ShutdownSource {
             "--why=Kubelet needs time to handle node shutdown", self.busctlPath, "--system", "--json=short",
             "--match=\(match)", "monitor",
         ]
-        var options = PlatformOptions()
-        options.processGroupID = 0
-        options.teardownSequence = [
-            .gracefulShutDown(toProcessGroup: true, allowedDurationToNextStep: .seconds(1))
-        ]
-        let result = try await Subprocess.run(
-            .path(FilePath(self.inhibitPath)),
-            arguments: Arguments(arguments),
-            platformOptions: options,
-            input: .none,
-            output: .sequence,
-            error: .discarded
-        ) { execution in
-            var isHandled = false
-            for try await line in execution.standardOutput.strings() {
-                guard let isBeginning = Self.isBeginning(line) else { continue }
-                await handle(isBeginning)
-                // Once a shutdown is handled, both processes are terminated, which releases the lock.
-                guard isBeginning else { continue }
-                isHandled = true
-                try? execution.send(signal: .terminate, toProcessGroup: true)
-            }
-            return isHandled
+        let (signals, feed) = AsyncStream.makeStream(of: Bool.self, bufferingPolicy: .bufferingOldest(Self.signalsMax))
+        // Leaving this scope terminates both processes, which releases the lock.
+        async let ending = self.monitor(arguments, feeding: feed)
+        for await isBeginning in signals {
+            await handle(isBeginning)
+            if isBeginning { return }
         }
-        guard result.closureResult || Task.isCancelled else {
-            throw OperationError("\(self.inhibitPath): \(result.terminationStatus)")
+        let reason = await ending
+        guard Task.isCancelled else { throw OperationError(reason) }
+    }
+
+    /// Runs the two processes and passes on their signals. Returns the reason for which they ended.
+    private func monitor(_ arguments: [String], feeding feed: AsyncStream<Bool>.Continuation) async -> String {
+        defer { feed.finish() }
+        do {
+            try await Program(path: self.inhibitPath).follow(arguments) { line in
+                if let isBeginning = Self.isBeginning(line) { feed.yield(isBeginning) }
+            }
+            return "\(self.inhibitPath) has exited"
+        } catch {
+            return "\(error)"
         }
     }
 

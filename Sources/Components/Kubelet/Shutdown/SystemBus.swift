@@ -1,10 +1,4 @@
-internal import Subprocess
-
-#if canImport(System)
-    internal import System
-#else
-    internal import SystemPackage
-#endif
+internal import Linux
 
 /// The system's D-Bus, asked through `busctl`.
 struct SystemBus: Sendable {
@@ -14,15 +8,11 @@ struct SystemBus: Sendable {
 
     /// Runs `busctl` with these arguments and returns its output.
     func output(_ arguments: [String]) async throws -> String {
-        let result = try await Subprocess.run(
-            .path(FilePath(self.busctlPath)),
-            arguments: Arguments(["--system"] + arguments),
-            output: .string(limit: Self.outputSizeBytesMax),
-            error: .string(limit: Self.outputSizeBytesMax)
-        )
-        guard result.terminationStatus.isSuccess else {
-            throw OperationError("busctl \(arguments[0]): \(result.standardError)")
+        do {
+            return try await Program(path: self.busctlPath)
+                .output(["--system"] + arguments, bytesMax: Self.outputSizeBytesMax)
+        } catch let error as ProgramError {
+            throw OperationError("busctl \(arguments[0]): \(error.complaint)")
         }
-        return result.standardOutput
     }
 }

@@ -1,6 +1,7 @@
 package import Core
 package import KubernetesAPI
 package import KubernetesClient
+internal import Linux
 package import Logging
 internal import Synchronization
 internal import Wire

@@ -1,0 +1,86 @@
+internal import Dispatch
+internal import Glibc
+
+/// A system program that asynchronous code runs to its end, in the environment of this process.
+///
+/// Each run has a thread of its own. It ends when the program exits, even if that leaves processes behind. Cancelling
+/// the task kills the program and throws `CancellationError`, which is also how a caller sets a timeout.
+package struct Program: Sendable {
+    private static let directories = ["/usr/sbin", "/usr/bin", "/sbin", "/bin", "/usr/local/sbin", "/usr/local/bin"]
+    private static let lineBytesMax = 128 << 10
+    private static let graceMilliseconds: Int32 = 5000
+
+    private let name: String
+    private let path: String
+
+    /// Finds the program in the standard system directories; nil if it is not installed.
+    package init?(_ name: String) {
+        guard let directory = Self.directories.first(where: { access("\($0)/\(name)", X_OK) == 0 }) else { return nil }
+        self.name = name
+        self.path = "\(directory)/\(name)"
+    }
+
+    /// The program at an absolute path.
+    package init(path: String) {
+        self.name = path
+        self.path = path
+    }
+
+    /// Runs the program and discards its stdout.
+    /// - Throws: `ProgramError` if it fails.
+    package func run(_ arguments: [String], input: String = "") async throws {
+        try self.check(await Self.complete(ChildRun(child: self.child(arguments), input: Array(input.utf8))))
+    }
+
+    /// Runs the program and returns its stdout, which may have `bytesMax` bytes at most.
+    /// - Throws: `ProgramError` if it fails.
+    package func output(_ arguments: [String], bytesMax: Int = 64 << 10) async throws -> String {
+        let outcome = try await self.outcome(arguments, outputBytesMax: bytesMax)
+        try self.check(outcome)
+        return String(decoding: outcome.output, as: UTF8.self)
+    }
+
+    /// Runs the program and returns its status, stdout and stderr, also if it fails.
+    package func outcome(_ arguments: [String], outputBytesMax: Int = 64 << 10) async throws -> Child.Outcome {
+        try await Self.complete(ChildRun(child: self.child(arguments), outputBytesMax: outputBytesMax))
+    }
+
+    /// Runs the program in a session of its own and passes each line of its stdout to `onLine`. On cancellation its
+    /// whole process group gets SIGTERM, and SIGKILL when the program has exited or five seconds have passed.
+    /// - Throws: `ProgramError` if it fails.
+    package func follow(_ arguments: [String], onLine: @escaping @Sendable (String) -> Void) async throws {
+        var run = ChildRun(child: self.child(arguments), outputBytesMax: Self.lineBytesMax, onLine: onLine)
+        run.child.newSession = true
+        run.graceMilliseconds = Self.graceMilliseconds
+        try self.check(await Self.complete(run))
+    }
+
+    private func child(_ arguments: [String]) -> Child {
+        Child(path: self.path, arguments: arguments, environment: CurrentProcess.environment)
+    }
+
+    private func check(_ outcome: Child.Outcome) throws {
+        guard outcome.status != 0 else { return }
+        let lines = String(decoding: outcome.errors, as: UTF8.self).split(separator: "\n").prefix(5)
+        throw ProgramError(program: self.name, status: outcome.status, complaint: lines.joined(separator: "; "))
+    }
+
+    private static func complete(_ run: ChildRun) async throws -> Child.Outcome {
+        try Task.checkCancellation()
+        let stop = try Descriptor.pipe()
+        // A write to a pipe whose other end is closed would raise SIGPIPE.
+        defer { withExtendedLifetime(stop) {} }
+        let result: Result<Child.Outcome, any Error> = await withTaskCancellationHandler {
+            await withCheckedContinuation { continuation in
+                // A serial queue has a thread of its own for as long as it works, however many others are blocked.
+                DispatchQueue(label: "program").async {
+                    continuation.resume(returning: Result { try run.complete(at: .exit(stop: stop.reading)) })
+                }
+            }
+        } onCancel: {
+            try? stop.writing.writeAll([0])
+        }
+        if case .failure = result { try Task.checkCancellation() }
+        return try result.get()
+    }
+}
