@@ -35,7 +35,7 @@
 
 extension [UInt8] {
     /// Appends a number as a `Varint`.
-    @inlinable package mutating func appendVarint(_ number: UInt64) {
+    @inlinable @inline(__always) package mutating func appendVarint(_ number: UInt64) {
         Varint.write(number) { self.append($0) }
     }
 }
