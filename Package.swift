@@ -228,8 +228,8 @@ let package = Package(
             .components,
             "Runtime",
             [
-                "CTOML", "Core", "Documents", "Wire", "Streams", "Linux", "Transport", "RPC", "Archives", nio, nioPosix,
-                crypto, logging,
+                "CLinux", "CTOML", "Core", "Documents", "Wire", "Streams", "Linux", "Transport", "RPC", "Archives", nio,
+                nioPosix, crypto, logging,
             ]
         ),
         library(.components, "Shim", ["Core", "Wire", "Linux"]),
@@ -237,8 +237,8 @@ let package = Package(
             .components,
             "Proxy",
             [
-                "Core", "Documents", "Wire", "KubernetesAPI", "Linux", "Transport", "KubernetesClient", nio, logging,
-                subprocess,
+                "CLinux", "Core", "Documents", "Wire", "KubernetesAPI", "Linux", "Transport", "KubernetesClient", nio,
+                logging, subprocess,
             ]
         ),
         library(
@@ -352,7 +352,7 @@ let package = Package(
         tests("RaftTests", ["Core", "Raft", "TestSupport"], resources: [.copy("Transcripts")]),
         tests("MVCCTests", ["Core", "MVCC", "TestSupport"], resources: [.copy("Transcripts")]),
         tests("DNSMessagesTests", ["Core", "DNSMessages", "TestSupport"], resources: [.copy("Transcripts")]),
-        tests("LinuxTests", ["Linux"]),
+        tests("LinuxTests", ["CLinux", "Linux"]),
         tests("IdentityTests", ["Core", "Identity"]),
         tests(
             "TransportTests",

@@ -1,3 +1,4 @@
+import CLinux
 import Linux
 import Testing
 
@@ -16,6 +17,13 @@ struct NetlinkTests {
         #expect(attributes.text(3) == "eth0")
         #expect(attributes.first { $0.type == 10 }.map { Netlink.number($0.value) } == 7)
         #expect(attributes.text(5) == nil)
+    }
+
+    @Test func constantsOfEachImportedTypeNameAttributes() {
+        let inner = Netlink.attribute(IFLA_IFNAME, "eth0") + Netlink.attribute(RTA_GATEWAY, bytes: [10, 0, 0, 1])
+        let attributes = NetlinkAttributes(Netlink.attribute(NLA_F_NESTED | 2, bytes: inner)[...])
+        #expect(attributes.nested(2)?.text(3) == "eth0")
+        #expect(attributes.nested(2)?.value(5) == [10, 0, 0, 1])
     }
 
     /// What ends too soon, or says that it is longer than it is, is read as far as it goes.

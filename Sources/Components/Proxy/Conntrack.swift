@@ -1,3 +1,4 @@
+internal import CLinux
 internal import Core
 internal import Glibc
 internal import Linux
@@ -19,8 +20,10 @@ enum Conntrack {
         var responder: Peer
     }
 
-    /// IPCTNL_MSG_CT_GET and _DELETE, with NFNL_SUBSYS_CTNETLINK in the upper byte.
-    private static let (get, delete): (UInt16, UInt16) = (0x101, 0x102)
+    private static let get = UInt16(NFNL_SUBSYS_CTNETLINK) << 8 | UInt16(IPCTNL_MSG_CT_GET.rawValue)
+    private static let delete = UInt16(NFNL_SUBSYS_CTNETLINK) << 8 | UInt16(IPCTNL_MSG_CT_DELETE.rawValue)
+    /// The kernel's `CTA_FILTER_F_CTA_PROTO_NUM`, which its public headers lack.
+    private static let filterByProtocol: UInt32 = 1 << 3
     /// The batch size, small enough for the socket to hold an error for each deletion.
     private static let deletionsPerDatagram = 64
 
@@ -36,16 +39,16 @@ enum Conntrack {
         var deletions: [[UInt8]] = []
         try Netlink.scan(.netfilter, type: Self.get, body: header + Self.filter(for: transport)) { entry in
             let attributes = NetlinkAttributes(entry.dropFirst(4))
-            // CTA_TUPLE_ORIG and _REPLY. A kernel before 5.8 knows no filter.
-            guard let original = attributes.nested(1), let request = Self.peers(of: original),
-                let reply = attributes.nested(2).flatMap(Self.peers),
-                transport == nil || original.nested(2)?.value(1)?.first == transport?.number,
+            // A kernel before 5.8 knows no filter.
+            guard let original = attributes.nested(CTA_TUPLE_ORIG), let request = Self.peers(of: original),
+                let reply = attributes.nested(CTA_TUPLE_REPLY).flatMap(Self.peers),
+                transport == nil || original.nested(CTA_TUPLE_PROTO)?.value(CTA_PROTO_NUM)?.first == transport?.number,
                 isStale(Flow(source: request.source, destination: request.destination, responder: reply.source))
             else { return }
             var body = header
-            body.appendAttribute(1, isNested: true) { $0 += original.bytes }
-            // CTA_ID and CTA_ZONE: this very entry, not a successor with the same tuple.
-            for (type, value) in attributes where type == 12 || type == 18 {
+            body.appendAttribute(CTA_TUPLE_ORIG, isNested: true) { $0 += original.bytes }
+            // The ID and the zone select this very entry, not a successor with the same tuple.
+            for (type, value) in attributes where type == CTA_ID.netlinkValue || type == CTA_ZONE.netlinkValue {
                 body += Netlink.attribute(type, bytes: Array(value))
             }
             deletions.append(Netlink.message(type: Self.delete, body: body))
@@ -63,27 +66,35 @@ enum Conntrack {
         return deletions.count
     }
 
-    /// A CTA_FILTER for CTA_PROTO_NUM of the original tuple.
+    /// Returns the attributes that limit a dump to one protocol.
     private static func filter(for transport: ServicePort.TransportProtocol?) -> [UInt8] {
         guard let transport else { return [] }
         var bytes: [UInt8] = []
-        bytes.appendAttribute(1, isNested: true) { tuple in
-            tuple.appendAttribute(2, isNested: true) { $0 += Netlink.attribute(1, bytes: [transport.number]) }
+        bytes.appendAttribute(CTA_TUPLE_ORIG, isNested: true) { tuple in
+            tuple.appendAttribute(CTA_TUPLE_PROTO, isNested: true) {
+                $0 += Netlink.attribute(CTA_PROTO_NUM, bytes: [transport.number])
+            }
         }
-        bytes.appendAttribute(25, isNested: true) { $0 += Netlink.attribute(1, 1 << 3) + Netlink.attribute(2, 0) }
+        bytes.appendAttribute(CTA_FILTER, isNested: true) {
+            $0 += Netlink.attribute(CTA_FILTER_ORIG_FLAGS, Self.filterByProtocol)
+            $0 += Netlink.attribute(CTA_FILTER_REPLY_FLAGS, 0)
+        }
         return bytes
     }
 
-    /// Reads CTA_TUPLE_IP, whose attributes 1 and 2 are IPv4's and 3 and 4 IPv6's, and CTA_TUPLE_PROTO.
+    /// Reads the addresses and ports of a tuple.
     private static func peers(of tuple: NetlinkAttributes) -> (source: Peer, destination: Peer)? {
-        func peer(_ end: UInt16) -> Peer? {
-            guard let addresses = tuple.nested(1), let bytes = addresses.value(end) ?? addresses.value(end + 2),
+        func peer(ipv4: ctattr_ip, ipv6: ctattr_ip, port: ctattr_l4proto) -> Peer? {
+            guard let addresses = tuple.nested(CTA_TUPLE_IP),
+                let bytes = addresses.value(ipv4) ?? addresses.value(ipv6),
                 let address = IPAddress(bytes: Array(bytes))
             else { return nil }
-            let port = tuple.nested(2)?.value(end + 1) ?? []
+            let port = tuple.nested(CTA_TUPLE_PROTO)?.value(port) ?? []
             return Peer(address: address, port: port.reduce(0) { $0 << 8 | UInt16($1) })
         }
-        guard let source = peer(1), let destination = peer(2) else { return nil }
+        guard let source = peer(ipv4: CTA_IP_V4_SRC, ipv6: CTA_IP_V6_SRC, port: CTA_PROTO_SRC_PORT),
+            let destination = peer(ipv4: CTA_IP_V4_DST, ipv6: CTA_IP_V6_DST, port: CTA_PROTO_DST_PORT)
+        else { return nil }
         return (source, destination)
     }
 }

@@ -1,3 +1,4 @@
+internal import CLinux
 internal import Glibc
 internal import Linux
 
@@ -82,15 +83,14 @@ package struct KernelTable {
     /// Replaces a table in place, so that it serves without a gap and clients keep their session affinity.
     private mutating func takeOver(_ table: NftTable, elements: NftBatch) async throws {
         var found = table
-        // NFTA_CHAIN_NAME and NFTA_SET_NAME; the names of anonymous sets begin with underscores.
-        for name in try NftRequest.chains.objects(of: table).compactMap({ $0.text(3) }) where table.chains[name] == nil
-        {
-            found.chains[name] = .init()
-        }
+        let chains = try NftRequest.chains.objects(of: table).compactMap { $0.text(NFTA_CHAIN_NAME) }
+        for name in chains where table.chains[name] == nil { found.chains[name] = .init() }
         for set in try NftRequest.sets.objects(of: table) {
-            guard let name = set.text(2), !name.hasPrefix("__"), table.collections[name] == nil else { continue }
-            // NFTA_SET_DATA_TYPE.
-            found.collections[name] = set.value(6) == nil ? .init(setOf: "") : .init(mapOf: "")
+            // The names of anonymous sets begin with underscores.
+            guard let name = set.text(NFTA_SET_NAME), !name.hasPrefix("__"), table.collections[name] == nil else {
+                continue
+            }
+            found.collections[name] = set.value(NFTA_SET_DATA_TYPE) == nil ? .init(setOf: "") : .init(mapOf: "")
         }
         try await self.apply(table.takeoverScript())
         self.bulk = (0, 0)
@@ -172,8 +172,9 @@ package struct KernelTable {
     /// The ruleset's generation: a number that grows with every transaction, whoever makes it.
     private mutating func generation() throws(SyscallError) -> UInt32 {
         let answers = try self.submit(Netlink.message(type: NftRequest.generation.type, body: [0, 0, 0, 0]))
-        // NFTA_GEN_ID, in network order as all numbers of nftables.
-        guard let id = answers.first.flatMap({ NetlinkAttributes($0.dropFirst(4)).value(1) }), id.count == 4 else {
+        // The ID is in network byte order, as are all numbers of nftables.
+        guard let id = answers.first.flatMap({ NetlinkAttributes($0.dropFirst(4)).value(NFTA_GEN_ID) }), id.count == 4
+        else {
             throw SyscallError(call: "recv", object: "nftables generation", errno: EPROTO)
         }
         return id.reduce(0) { $0 << 8 | UInt32($1) }
@@ -199,7 +200,7 @@ package struct KernelTable {
         }
         for chain in try NftRequest.chains.objects(of: table) {
             // NFTA_CHAIN_USE is skipped, because it counts the elements that lead to the chain.
-            for attribute in chain where attribute.type != 6 { add(attribute.value) }
+            for attribute in chain where attribute.type != NFTA_CHAIN_USE.netlinkValue { add(attribute.value) }
         }
         for (name, collection) in table.collections where !collection.isDynamic && !collection.isBulk {
             try NftRequest.scanElements(of: name, in: table, visit: add)

@@ -1,3 +1,4 @@
+internal import CLinux
 internal import Linux
 
 /// The changes to the elements of a table's bulk collections that take effect in one transaction.
@@ -19,29 +20,27 @@ struct NftBatch: Sendable {
     /// The messages of the transaction.
     /// - Parameter flushed: the collections that are emptied first.
     func messages(for table: NftTable, flushing flushed: [String]) -> [UInt8] {
-        func head(_ collection: String) -> [UInt8] {
-            NftRequest.body(in: table.family, names: [table.name, collection])
-        }
-        // NFNL_MSG_BATCH_BEGIN and _END, with NFNL_SUBSYS_NFTABLES as the resource.
-        var bytes = Netlink.message(type: 16, body: [0, 0, 0, 10])
+        func head(_ collection: String) -> [UInt8] { NftRequest.body(for: table, collection: collection) }
+        // This `struct nfgenmsg` has the subsystem as its resource ID.
+        let subsystem = [0, 0, 0, UInt8(NFNL_SUBSYS_NFTABLES)]
+        var bytes = Netlink.message(type: NFNL_MSG_BATCH_BEGIN, body: subsystem)
         for name in flushed { bytes += Netlink.message(type: NftRequest.removeElements.type, body: head(name)) }
         for (request, elements) in [(NftRequest.removeElements, self.removals), (.addElements, self.additions)] {
             let collections = Dictionary(grouping: elements.indices) { elements[$0].collection }
             for (name, indices) in collections.sorted(by: { $0.key < $1.key }) {
                 for start in stride(from: 0, to: indices.count, by: Self.elementsPerMessage) {
                     var body = head(name)
-                    // NFTA_SET_ELEM_LIST_ELEMENTS.
-                    body.appendAttribute(3, isNested: true) { list in
+                    body.appendAttribute(NFTA_SET_ELEM_LIST_ELEMENTS, isNested: true) { list in
                         for index in indices[start...].prefix(Self.elementsPerMessage) {
                             elements[index].write(to: &list, withValue: request == .addElements)
                         }
                     }
-                    // NLM_F_CREATE.
-                    bytes += Netlink.message(type: request.type, flags: request == .addElements ? 0x400 : 0, body: body)
+                    let flags = request == .addElements ? NLM_F_CREATE : 0
+                    bytes += Netlink.message(type: request.type, flags: flags, body: body)
                 }
             }
         }
-        bytes += Netlink.message(type: 17, body: [0, 0, 0, 10])
+        bytes += Netlink.message(type: NFNL_MSG_BATCH_END, body: subsystem)
         return bytes
     }
 }

@@ -1,3 +1,4 @@
+internal import CLinux
 internal import Linux
 
 /// An element of a set or map in the kernel's form. Elements are sent by nfnetlink, because `nft` takes seconds to
@@ -17,21 +18,22 @@ struct NftElement: Hashable, Sendable {
     /// Nil in a set.
     var value: Value?
 
-    /// `NFT_GOTO`; `NF_DROP` is 0.
-    private static let gotoCode: [UInt8] = [0xFF, 0xFF, 0xFF, 0xFC]
+    private static let gotoCode = Netlink.bytes(NFT_GOTO.rawValue.bigEndian)
+    private static let dropCode = Netlink.bytes(Int32(MARTLET_NF_DROP).bigEndian)
 
     /// Parses the attributes of an `NFTA_LIST_ELEM`. A verdict that the proxy never writes is treated as data.
     init(_ bytes: ArraySlice<UInt8>, of collection: String) {
         let attributes = NetlinkAttributes(bytes)
-        self.init(collection: collection, key: Array(attributes.nested(1)?.value(1) ?? []))
-        guard let data = attributes.nested(2) else { return }
-        guard let verdict = data.nested(2) else {
-            self.value = .data(Array(data.value(1) ?? []))
+        let key = attributes.nested(NFTA_SET_ELEM_KEY)?.value(NFTA_DATA_VALUE)
+        self.init(collection: collection, key: Array(key ?? []))
+        guard let data = attributes.nested(NFTA_SET_ELEM_DATA) else { return }
+        guard let verdict = data.nested(NFTA_DATA_VERDICT) else {
+            self.value = .data(Array(data.value(NFTA_DATA_VALUE) ?? []))
             return
         }
-        switch Array(verdict.value(1) ?? []) {
-        case Self.gotoCode: self.value = .goto(verdict.text(2) ?? "")
-        case [0, 0, 0, 0]: self.value = .drop
+        switch Array(verdict.value(NFTA_VERDICT_CODE) ?? []) {
+        case Self.gotoCode: self.value = .goto(verdict.text(NFTA_VERDICT_CHAIN) ?? "")
+        case Self.dropCode: self.value = .drop
         case let code: self.value = .data(code)
         }
     }
@@ -42,18 +44,24 @@ struct NftElement: Hashable, Sendable {
         self.value = value
     }
 
-    /// Appends the `NFTA_LIST_ELEM`: `NFTA_SET_ELEM_KEY` and `_DATA`, each with an `NFTA_DATA_VALUE` or `_VERDICT`.
+    /// Appends the element to a list of elements.
     func write(to bytes: inout [UInt8], withValue: Bool) {
-        bytes.appendAttribute(1, isNested: true) { bytes in
-            bytes.appendAttribute(1, isNested: true) { $0.appendAttribute(1) { $0 += self.key } }
+        bytes.appendAttribute(NFTA_LIST_ELEM, isNested: true) { bytes in
+            bytes.appendAttribute(NFTA_SET_ELEM_KEY, isNested: true) {
+                $0.appendAttribute(NFTA_DATA_VALUE) { $0 += self.key }
+            }
             guard withValue, let value = self.value else { return }
-            bytes.appendAttribute(2, isNested: true) { bytes in
+            bytes.appendAttribute(NFTA_SET_ELEM_DATA, isNested: true) { bytes in
                 switch value {
-                case .data(let data): bytes.appendAttribute(1) { $0 += data }
-                case .drop: bytes.appendAttribute(2, isNested: true) { $0 += Netlink.attribute(1, 0) }
+                case .data(let data): bytes.appendAttribute(NFTA_DATA_VALUE) { $0 += data }
+                case .drop:
+                    bytes.appendAttribute(NFTA_DATA_VERDICT, isNested: true) {
+                        $0 += Netlink.attribute(NFTA_VERDICT_CODE, bytes: Self.dropCode)
+                    }
                 case .goto(let chain):
-                    bytes.appendAttribute(2, isNested: true) {
-                        $0 += Netlink.attribute(1, bytes: Self.gotoCode) + Netlink.attribute(2, chain)
+                    bytes.appendAttribute(NFTA_DATA_VERDICT, isNested: true) {
+                        $0 += Netlink.attribute(NFTA_VERDICT_CODE, bytes: Self.gotoCode)
+                        $0 += Netlink.attribute(NFTA_VERDICT_CHAIN, chain)
                     }
                 }
             }
@@ -61,21 +69,18 @@ struct NftElement: Hashable, Sendable {
     }
 }
 
-extension NetlinkAttributes {
-    /// The value of the first attribute of a type.
-    func value(_ type: UInt16) -> ArraySlice<UInt8>? { self.first { $0.type == type }?.value }
-
-    /// The attributes within the first one of a type.
-    func nested(_ type: UInt16) -> NetlinkAttributes? { self.value(type).map(NetlinkAttributes.init) }
-}
-
 extension [UInt8] {
     /// Appends a netlink attribute whose value `write` appends: a multiple of four bytes, and under 64 KiB.
-    mutating func appendAttribute(_ type: UInt16, isNested: Bool = false, write: (inout [UInt8]) -> Void) {
+    mutating func appendAttribute(
+        _ type: some NetlinkConstant,
+        isNested: Bool = false,
+        write: (inout [UInt8]) -> Void
+    ) {
         let start = self.count
         for _ in 0..<4 { self.append(0) }
         write(&self)
-        let header = (UInt16(truncatingIfNeeded: self.count - start), isNested ? type | 0x8000 : type)
+        let flags = isNested ? UInt16(NLA_F_NESTED) : 0
+        let header = (UInt16(truncatingIfNeeded: self.count - start), type.netlinkValue | flags)
         self.withUnsafeMutableBytes { $0.storeBytes(of: header, toByteOffset: start, as: (UInt16, UInt16).self) }
     }
 }

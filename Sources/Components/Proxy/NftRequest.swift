@@ -1,32 +1,46 @@
-internal import Glibc
+internal import CLinux
 internal import Linux
 
 /// A message type of nftables: `nf_tables_msg_types` in `linux/netfilter/nf_tables.h`.
-enum NftRequest: UInt16 {
-    case tables = 1
-    case chains = 4
-    case rules = 7
-    case sets = 10
-    case addElements = 12
-    case elements = 13
-    case removeElements = 14
-    case generation = 16
+enum NftRequest {
+    case tables
+    case chains
+    case rules
+    case sets
+    case addElements
+    case elements
+    case removeElements
+    case generation
 
-    /// NFNL_SUBSYS_NFTABLES is in the upper byte.
-    var type: UInt16 { 10 << 8 | self.rawValue }
+    /// The type in a message's header, whose upper byte is the subsystem.
+    var type: UInt16 {
+        let message =
+            switch self {
+            case .tables: NFT_MSG_GETTABLE
+            case .chains: NFT_MSG_GETCHAIN
+            case .rules: NFT_MSG_GETRULE
+            case .sets: NFT_MSG_GETSET
+            case .addElements: NFT_MSG_NEWSETELEM
+            case .elements: NFT_MSG_GETSETELEM
+            case .removeElements: NFT_MSG_DELSETELEM
+            case .generation: NFT_MSG_GETGEN
+            }
+        return UInt16(NFNL_SUBSYS_NFTABLES) << 8 | UInt16(message.rawValue)
+    }
 
-    /// Returns a `struct nfgenmsg` and the first attributes: the table's name, then the name of an object in it.
-    static func body(in family: NftTable.Family, names: [String]) -> [UInt8] {
-        // NFPROTO_INET is 1.
-        [family == .ip ? UInt8(AF_INET) : 1, 0, 0, 0]
-            + names.enumerated().flatMap { Netlink.attribute(UInt16($0.offset + 1), $0.element) }
+    /// Returns a `struct nfgenmsg` and the attributes that name a table and, optionally, a set or map in it.
+    static func body(for table: NftTable, collection: String? = nil) -> [UInt8] {
+        let header = [UInt8(table.family == .ip ? MARTLET_NFPROTO_IPV4 : MARTLET_NFPROTO_INET), 0, 0, 0]
+        // Every kind of object has its table's name in the attribute with this number.
+        let body = header + Netlink.attribute(NFTA_TABLE_NAME, table.name)
+        return body + (collection.map { Netlink.attribute(NFTA_SET_ELEM_LIST_SET, $0) } ?? [])
     }
 
     /// The objects of this kind in a table, or the table itself; none if there is no such table.
     func objects(of table: NftTable) throws(SyscallError) -> [NetlinkAttributes] {
         do {
-            return try Netlink.ask(.netfilter, type: self.type, Self.body(in: table.family, names: [table.name]))
-                .map { NetlinkAttributes($0.dropFirst(4)) }.filter { $0.text(1) == table.name }
+            return try Netlink.ask(.netfilter, type: self.type, Self.body(for: table))
+                .map { NetlinkAttributes($0.dropFirst(4)) }.filter { $0.text(NFTA_TABLE_NAME) == table.name }
         } catch {
             if error.isNotFound { return [] }
             throw error
@@ -39,11 +53,12 @@ enum NftRequest: UInt16 {
         in table: NftTable,
         visit: (ArraySlice<UInt8>) -> Void
     ) throws(SyscallError) {
-        let body = Self.body(in: table.family, names: [table.name, collection])
+        let body = Self.body(for: table, collection: collection)
         do {
             try Netlink.scan(.netfilter, type: Self.elements.type, body: body) { part in
-                // NFTA_SET_ELEM_LIST_ELEMENTS.
-                guard let list = NetlinkAttributes(part.dropFirst(4)).nested(3) else { return }
+                guard let list = NetlinkAttributes(part.dropFirst(4)).nested(NFTA_SET_ELEM_LIST_ELEMENTS) else {
+                    return
+                }
                 for element in list { visit(element.value) }
             }
         } catch {

@@ -1,3 +1,4 @@
+internal import CLinux
 package import Core
 internal import Glibc
 
@@ -18,17 +19,18 @@ package struct FloatingAddress: Sendable {
     package func hold(seconds: UInt32) throws(SyscallError) {
         // A deprecated IPv6 address is answered for, but not chosen as a source (RFC 6724 §5, rule 3).
         let preferred = self.address.isIPv4 ? seconds : 0
-        // IFA_CACHEINFO: the preferred and the valid lifetime, and two times that only the kernel sets.
-        let lifetime = Netlink.attribute(6, bytes: [preferred, seconds, 0, 0].flatMap { Netlink.bytes($0) })
-        // RTM_NEWADDR with NLM_F_CREATE and NLM_F_REPLACE.
-        try Netlink.change(.route, type: 20, flags: 0x500, self.message + lifetime)
+        // The preferred and the valid lifetime, and two times that only the kernel sets.
+        let lifetime = Netlink.attribute(
+            IFA_CACHEINFO,
+            bytes: [preferred, seconds, 0, 0].flatMap { Netlink.bytes($0) }
+        )
+        try Netlink.change(.route, type: RTM_NEWADDR, flags: NLM_F_CREATE | NLM_F_REPLACE, self.message + lifetime)
     }
 
     /// Removes the address, if the link has it.
     package func release() throws(SyscallError) {
         do {
-            // RTM_DELADDR.
-            try Netlink.change(.route, type: 21, self.message)
+            try Netlink.change(.route, type: RTM_DELADDR, self.message)
         } catch {
             guard error.errno == EADDRNOTAVAIL else { throw error }
         }
@@ -68,9 +70,10 @@ package struct FloatingAddress: Sendable {
 
     /// `struct ifaddrmsg` and IFA_LOCAL. As a /32 the address is never the source of the machine's own connections.
     private var message: [UInt8] {
-        let tail = Netlink.bytes(self.link.index) + Netlink.attribute(2, bytes: self.address.bytes)
+        let tail = Netlink.bytes(self.link.index) + Netlink.attribute(IFA_LOCAL, bytes: self.address.bytes)
         guard !self.address.isIPv4 else { return [UInt8(AF_INET), 32, 0, 0] + tail }
-        // IFA_FLAGS with IFA_F_NODAD, since the former holder may still answer, and IFA_F_NOPREFIXROUTE.
-        return [UInt8(AF_INET6), 128, 0, 0] + tail + Netlink.attribute(8, 0x202)
+        // Duplicate address detection is off, since the former holder may still answer.
+        let flags = Netlink.attribute(IFA_FLAGS, UInt32(IFA_F_NODAD | IFA_F_NOPREFIXROUTE))
+        return [UInt8(AF_INET6), 128, 0, 0] + tail + flags
     }
 }

@@ -1,4 +1,6 @@
+internal import CLinux
 package import Core
+internal import Glibc
 
 /// The machine's network links and addresses, as the kernel has them at this moment. The link-local addresses of IPv6,
 /// which every link has, are left out.
@@ -33,22 +35,22 @@ package struct HostLinks: Hashable, Sendable {
     package init() throws(SyscallError) {
         var names: [UInt32: String] = [:]
         var bridges: [String: UInt32] = [:]
-        // RTM_GETLINK with `struct ifinfomsg`; IFLA_EXT_MASK says that nobody wants the statistics.
-        let request = [UInt8](repeating: 0, count: 16) + Netlink.attribute(29, 1 << 3)
-        for link in try Netlink.ask(.route, type: 18, request) {
-            let attributes = NetlinkAttributes(link.dropFirst(16))
-            // IFLA_IFNAME; IFF_UP; IFLA_MTU; IFLA_ADDRESS; IFLA_MASTER.
-            guard let name = attributes.text(3) else { continue }
+        let header = [UInt8](repeating: 0, count: MemoryLayout<ifinfomsg>.size)
+        let request = header + Netlink.attribute(IFLA_EXT_MASK, UInt32(RTEXT_FILTER_SKIP_STATS))
+        for link in try Netlink.ask(.route, type: RTM_GETLINK, request) {
+            let attributes = NetlinkAttributes(link.dropFirst(header.count))
+            guard let name = attributes.text(IFLA_IFNAME) else { continue }
             let index = Netlink.number(link.dropFirst(4).prefix(4))
             names[index] = name
-            self.links[name] = Link(isUp: Netlink.number(link.dropFirst(8).prefix(4)) & 1 != 0, index: index)
-            self.links[name]?.mtu = attributes.first { $0.type == 4 }.map { Int(Netlink.number($0.value)) } ?? 0
-            self.links[name]?.mac = attributes.first { $0.type == 1 }.map { Array($0.value) } ?? []
-            bridges[name] = attributes.first { $0.type == 10 }.map { Netlink.number($0.value.prefix(4)) }
+            let flags = Netlink.number(link.dropFirst(8).prefix(4))
+            self.links[name] = Link(isUp: flags & UInt32(IFF_UP) != 0, index: index)
+            self.links[name]?.mtu = attributes.value(IFLA_MTU).map { Int(Netlink.number($0)) } ?? 0
+            self.links[name]?.mac = attributes.value(IFLA_ADDRESS).map { Array($0) } ?? []
+            bridges[name] = attributes.value(IFLA_MASTER).map { Netlink.number($0.prefix(4)) }
         }
         for (name, number) in bridges { self.links[name]?.bridge = names[number] }
-        // RTM_GETADDR with `struct ifaddrmsg`.
-        for message in try Netlink.ask(.route, type: 22, [UInt8](repeating: 0, count: 8)) {
+        let addressRequest = [UInt8](repeating: 0, count: MemoryLayout<ifaddrmsg>.size)
+        for message in try Netlink.ask(.route, type: RTM_GETADDR, addressRequest) {
             guard let network = Self.network(in: message) else { continue }
             self.addresses.insert(network.address.description)
             guard let name = names[Netlink.number(message.dropFirst(4).prefix(4))] else { continue }
@@ -58,10 +60,10 @@ package struct HostLinks: Hashable, Sendable {
     }
 
     private static func network(in message: ArraySlice<UInt8>) -> CIDR? {
-        let attributes = NetlinkAttributes(message.dropFirst(8))
-        // IFA_LOCAL; IPv6 has it only beside a peer's IFA_ADDRESS.
-        guard let local = attributes.first(where: { $0.type == 2 }) ?? attributes.first(where: { $0.type == 1 }),
-            let address = IPAddress(bytes: Array(local.value)), address.isIPv4 || address.specialRange != .linkLocal
+        let attributes = NetlinkAttributes(message.dropFirst(MemoryLayout<ifaddrmsg>.size))
+        // IPv6 has IFA_LOCAL only beside a peer's IFA_ADDRESS.
+        guard let local = attributes.value(IFA_LOCAL) ?? attributes.value(IFA_ADDRESS),
+            let address = IPAddress(bytes: Array(local)), address.isIPv4 || address.specialRange != .linkLocal
         else { return nil }
         return CIDR(address: address, prefixLength: Int(Netlink.number(message.dropFirst().prefix(1))))
     }

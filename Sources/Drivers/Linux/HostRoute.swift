@@ -1,3 +1,4 @@
+internal import CLinux
 package import Core
 internal import Glibc
 
@@ -9,7 +10,7 @@ package struct HostRoute: Hashable, Sendable {
     package let gateway: IPAddress
     private let protocolNumber: UInt8
 
-    private static let mainTable: UInt8 = 254
+    private static let mainTable = UInt8(RT_TABLE_MAIN.rawValue)
 
     /// Describes a route; nothing is changed yet.
     package init(to destination: CIDR, by gateway: IPAddress, protocolNumber: UInt8) {
@@ -20,16 +21,14 @@ package struct HostRoute: Hashable, Sendable {
 
     /// The kernel's routes with a protocol number, of IPv4 and IPv6.
     package static func all(protocolNumber: UInt8) throws(SyscallError) -> [HostRoute] {
-        // RTM_GETROUTE with `struct rtmsg`.
-        try Netlink.ask(.route, type: 26, [UInt8](repeating: 0, count: 12)).compactMap { message in
-            let head = Array(message.prefix(12))
-            guard head.count == 12, head[4] == Self.mainTable, head[5] == protocolNumber else { return nil }
-            let attributes = NetlinkAttributes(message.dropFirst(12))
-            let address = { (type: UInt16) in
-                attributes.first { $0.type == type }.flatMap { IPAddress(bytes: Array($0.value)) }
-            }
-            // RTA_DST and RTA_GATEWAY.
-            guard let network = address(1), let destination = CIDR("\(network)/\(head[1])"), let gateway = address(5)
+        let size = MemoryLayout<rtmsg>.size
+        return try Netlink.ask(.route, type: RTM_GETROUTE, [UInt8](repeating: 0, count: size)).compactMap { message in
+            let head = Array(message.prefix(size))
+            guard head.count == size, head[4] == Self.mainTable, head[5] == protocolNumber else { return nil }
+            let attributes = NetlinkAttributes(message.dropFirst(size))
+            let address = { (type: rtattr_type_t) in attributes.value(type).flatMap { IPAddress(bytes: Array($0)) } }
+            guard let network = address(RTA_DST), let destination = CIDR("\(network)/\(head[1])"),
+                let gateway = address(RTA_GATEWAY)
             else { return nil }
             return HostRoute(to: destination, by: gateway, protocolNumber: protocolNumber)
         }
@@ -37,26 +36,25 @@ package struct HostRoute: Hashable, Sendable {
 
     /// Adds the route. Fails with EEXIST if there is one to the same destination, whoever made it.
     package func add() throws(SyscallError) {
-        // RTM_NEWROUTE with NLM_F_CREATE and NLM_F_EXCL.
-        try Netlink.change(.route, type: 24, flags: 0x600, self.message)
+        try Netlink.change(.route, type: RTM_NEWROUTE, flags: NLM_F_CREATE | NLM_F_EXCL, self.message)
     }
 
     /// Removes the route, if the kernel has it.
     package func remove() throws(SyscallError) {
         do {
-            // RTM_DELROUTE.
-            try Netlink.change(.route, type: 25, self.message)
+            try Netlink.change(.route, type: RTM_DELROUTE, self.message)
         } catch {
             guard error.errno == ESRCH else { throw error }
         }
     }
 
-    /// `struct rtmsg` of a unicast route, RTA_DST and RTA_GATEWAY.
+    /// The route's `struct rtmsg` and attributes.
     private var message: [UInt8] {
         let family = UInt8(self.destination.address.isIPv4 ? AF_INET : AF_INET6)
         let length = UInt8(clamping: self.destination.prefixLength)
-        let head: [UInt8] = [family, length, 0, 0, Self.mainTable, self.protocolNumber, 0, 1, 0, 0, 0, 0]
-        return head + Netlink.attribute(1, bytes: self.destination.address.bytes)
-            + Netlink.attribute(5, bytes: self.gateway.bytes)
+        let (scope, type) = (UInt8(RT_SCOPE_UNIVERSE.rawValue), UInt8(RTN_UNICAST))
+        let head: [UInt8] = [family, length, 0, 0, Self.mainTable, self.protocolNumber, scope, type, 0, 0, 0, 0]
+        return head + Netlink.attribute(RTA_DST, bytes: self.destination.address.bytes)
+            + Netlink.attribute(RTA_GATEWAY, bytes: self.gateway.bytes)
     }
 }

@@ -1,23 +1,25 @@
+internal import CLinux
 internal import Glibc
 
 /// A netlink(7) client that queries links, addresses and nftables rules without starting a process.
 package enum Netlink {
     /// A netlink protocol family.
-    package enum Family: Int32, Sendable {
+    package enum Family: Sendable {
         /// rtnetlink(7).
-        case route = 0
-        case netfilter = 12
+        case route
+        case netfilter
+
+        fileprivate var number: Int32 {
+            switch self {
+            case .route: NETLINK_ROUTE
+            case .netfilter: NETLINK_NETFILTER
+            }
+        }
     }
 
-    private static let headerBytes = 16
+    private static let headerBytes = MemoryLayout<nlmsghdr>.size
     /// The receive buffer's size. The kernel sends a dump in parts of at most 32 KiB.
     private static let bufferBytes = 65_536
-    private static let request: UInt16 = 1
-    private static let acknowledgement: UInt16 = 4
-    private static let dump: UInt16 = 0x300
-    /// The flag that says that the objects changed during a dump (`NLM_F_DUMP_INTR`).
-    private static let wasInterrupted: UInt16 = 0x10
-    private static let (error, done): (UInt16, UInt16) = (2, 3)
     private static let attemptsMax = 5
 
     /// Sends a request and returns the payload of each reply: the family's fixed header, then attributes.
@@ -26,20 +28,22 @@ package enum Netlink {
     ///   - body: the request's own fixed part and attributes.
     package static func ask(
         _ family: Family,
-        type: UInt16,
+        type: some NetlinkConstant,
         isDump: Bool = true,
         _ body: [UInt8]
     ) throws(SyscallError) -> [ArraySlice<UInt8>] {
         for _ in 0..<Self.attemptsMax {
-            let flags = isDump ? Self.dump : 0
+            let flags = isDump ? NLM_F_DUMP : 0
             if let answers = try Self.attempt(family, type: type, flags: flags, body: body) { return answers }
         }
         throw SyscallError(call: "recv", object: "netlink", errno: EINTR)
     }
 
     /// Sends a request that changes something, and returns once the kernel has acknowledged it.
-    static func change(_ family: Family, type: UInt16, flags: UInt16 = 0, _ body: [UInt8]) throws(SyscallError) {
-        _ = try Self.attempt(family, type: type, flags: flags | Self.acknowledgement, body: body)
+    static func change(_ family: Family, type: some NetlinkConstant, flags: Int32 = 0, _ body: [UInt8])
+        throws(SyscallError)
+    {
+        _ = try Self.attempt(family, type: type, flags: flags | NLM_F_ACK, body: body)
     }
 
     /// Hands each payload of a dump to `visit` as it comes, for dumps too long to keep.
@@ -47,18 +51,18 @@ package enum Netlink {
     @discardableResult
     package static func scan(
         _ family: Family,
-        type: UInt16,
+        type: some NetlinkConstant,
         body: [UInt8],
         visit: (ArraySlice<UInt8>) -> Void
     ) throws(SyscallError) -> Bool {
         let socket = try Self.open(family)
-        try Self.transmit(Self.message(type: type, flags: Self.dump, body: body), to: socket)
+        try Self.transmit(Self.message(type: type, flags: NLM_F_DUMP, body: body), to: socket)
         var isConsistent = true
         while true {
             var rest = try Self.receive(from: socket)[...]
             while let (kind, flags, content) = Self.next(&rest) {
-                if flags & Self.wasInterrupted != 0 { isConsistent = false }
-                guard kind != Self.done, kind != Self.error else {
+                if flags & NLM_F_DUMP_INTR != 0 { isConsistent = false }
+                guard kind != NLMSG_DONE, kind != NLMSG_ERROR else {
                     try Self.check(content)
                     return isConsistent
                 }
@@ -75,9 +79,9 @@ package enum Netlink {
         /// Opens the socket.
         package init(_ family: Family) throws(SyscallError) {
             self.socket = try Netlink.open(family)
-            // SOL_NETLINK, NETLINK_CAP_ACK: an error does not repeat its request.
+            // An error does not repeat its request.
             var one: Int32 = 1
-            setsockopt(self.socket.number, 270, 10, &one, socklen_t(MemoryLayout<Int32>.size))
+            setsockopt(self.socket.number, SOL_NETLINK, NETLINK_CAP_ACK, &one, socklen_t(MemoryLayout<Int32>.size))
         }
 
         /// Sends whole messages, none of them a dump, in one datagram, as a batch of nfnetlink must be.
@@ -108,7 +112,7 @@ package enum Netlink {
                 }
                 while let (kind, _, content) = Netlink.next(&rest) {
                     do throws(SyscallError) {
-                        if kind == Netlink.error { try Netlink.check(content) } else { answers.append(content) }
+                        if kind == NLMSG_ERROR { try Netlink.check(content) } else { answers.append(content) }
                     } catch {
                         failure = failure ?? error
                     }
@@ -120,10 +124,10 @@ package enum Netlink {
     }
 
     /// A request with its header.
-    package static func message(type: UInt16, flags: UInt16 = 0, body: [UInt8]) -> [UInt8] {
+    package static func message(type: some NetlinkConstant, flags: Int32 = 0, body: [UInt8]) -> [UInt8] {
         let header =
-            Self.bytes(UInt32(Self.headerBytes + body.count)) + Self.bytes(type)
-            + Self.bytes(Self.request | flags) + [UInt8](repeating: 0, count: 8)
+            Self.bytes(UInt32(Self.headerBytes + body.count)) + Self.bytes(type.netlinkValue)
+            + Self.bytes(UInt16(NLM_F_REQUEST | flags)) + [UInt8](repeating: 0, count: 8)
         return header + body
     }
 
@@ -142,8 +146,8 @@ package enum Netlink {
     /// Sends a request once, on its own socket so that replies cannot mix. Returns nil if a dump was interrupted.
     private static func attempt(
         _ family: Family,
-        type: UInt16,
-        flags: UInt16,
+        type: some NetlinkConstant,
+        flags: Int32,
         body: [UInt8]
     ) throws(SyscallError) -> [ArraySlice<UInt8>]? {
         let socket = try Self.open(family)
@@ -152,20 +156,20 @@ package enum Netlink {
         while true {
             var rest = try Self.receive(from: socket)[...]
             while let (kind, flags, content) = Self.next(&rest) {
-                if flags & Self.wasInterrupted != 0 { return nil }
-                if kind == Self.done { return answers }
-                if kind == Self.error {
+                if flags & NLM_F_DUMP_INTR != 0 { return nil }
+                if kind == NLMSG_DONE { return answers }
+                if kind == NLMSG_ERROR {
                     try Self.check(content)
                     return answers
                 }
                 answers.append(content)
             }
-            if flags != Self.dump { return answers }
+            if flags != NLM_F_DUMP { return answers }
         }
     }
 
     private static func open(_ family: Family) throws(SyscallError) -> Descriptor {
-        let number = socket(AF_NETLINK, Int32(SOCK_RAW.rawValue | SOCK_CLOEXEC.rawValue), family.rawValue)
+        let number = socket(AF_NETLINK, Int32(SOCK_RAW.rawValue | SOCK_CLOEXEC.rawValue), family.number)
         guard number >= 0 else { throw SyscallError(call: "socket", object: "netlink", errno: errno) }
         // The kernel replies while it handles the request. A lost reply must not block for ever.
         var timeout = timeval(tv_sec: 1, tv_usec: 0)
@@ -188,31 +192,31 @@ package enum Netlink {
     /// Takes a message off the front; nil when there is none.
     private static func next(
         _ rest: inout ArraySlice<UInt8>
-    ) -> (kind: UInt16, flags: UInt16, content: ArraySlice<UInt8>)? {
+    ) -> (kind: Int32, flags: Int32, content: ArraySlice<UInt8>)? {
         guard rest.count >= Self.headerBytes else { return nil }
         let length = Int(Self.number(rest.prefix(4)))
         guard length >= Self.headerBytes, length <= rest.count else { return nil }
         let message = rest.prefix(length)
         rest = rest.dropFirst((length + 3) & ~3)
         return (
-            UInt16(Self.number(message.dropFirst(4).prefix(2))), UInt16(Self.number(message.dropFirst(6).prefix(2))),
+            Int32(Self.number(message.dropFirst(4).prefix(2))), Int32(Self.number(message.dropFirst(6).prefix(2))),
             message.dropFirst(Self.headerBytes)
         )
     }
 
     /// An attribute that holds a text.
-    package static func attribute(_ type: UInt16, _ text: String) -> [UInt8] {
+    package static func attribute(_ type: some NetlinkConstant, _ text: String) -> [UInt8] {
         Self.attribute(type, bytes: Array(text.utf8) + [0])
     }
 
     /// An attribute that holds a number.
-    package static func attribute(_ type: UInt16, _ number: UInt32) -> [UInt8] {
+    package static func attribute(_ type: some NetlinkConstant, _ number: UInt32) -> [UInt8] {
         Self.attribute(type, bytes: Self.bytes(number))
     }
 
     /// An attribute that holds bytes, such as nested attributes.
-    package static func attribute(_ type: UInt16, bytes value: [UInt8]) -> [UInt8] {
-        let bytes = Self.bytes(UInt16(4 + value.count)) + Self.bytes(type) + value
+    package static func attribute(_ type: some NetlinkConstant, bytes value: [UInt8]) -> [UInt8] {
+        let bytes = Self.bytes(UInt16(4 + value.count)) + Self.bytes(type.netlinkValue) + value
         return bytes + [UInt8](repeating: 0, count: -bytes.count & 3)
     }
 
@@ -241,12 +245,22 @@ package struct NetlinkAttributes: Sequence, IteratorProtocol {
         let type = UInt16(Netlink.number(self.bytes.dropFirst(2).prefix(2)))
         guard length >= 4, length <= self.bytes.count else { return nil }
         defer { self.bytes = self.bytes.dropFirst((length + 3) & ~3) }
-        // The two upper bits say how the value is written.
-        return (type & 0x3FFF, self.bytes.prefix(length).dropFirst(4))
+        return (type & ~UInt16(NLA_F_NESTED | NLA_F_NET_BYTEORDER), self.bytes.prefix(length).dropFirst(4))
+    }
+
+    /// The value of the first attribute of a type.
+    package func value(_ type: some NetlinkConstant) -> ArraySlice<UInt8>? {
+        let type = type.netlinkValue
+        return self.first { $0.type == type }?.value
+    }
+
+    /// The attributes within the first one of a type.
+    package func nested(_ type: some NetlinkConstant) -> NetlinkAttributes? {
+        self.value(type).map(NetlinkAttributes.init)
     }
 
     /// The text of the first attribute of a type.
-    package func text(_ type: UInt16) -> String? {
-        self.first { $0.type == type }.map { String(decoding: $0.value.prefix { $0 != 0 }, as: UTF8.self) }
+    package func text(_ type: some NetlinkConstant) -> String? {
+        self.value(type).map { String(decoding: $0.prefix { $0 != 0 }, as: UTF8.self) }
     }
 }

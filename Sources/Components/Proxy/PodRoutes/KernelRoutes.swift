@@ -1,3 +1,4 @@
+internal import CLinux
 package import Core
 internal import Glibc
 internal import Linux
@@ -13,8 +14,8 @@ package struct KernelRoutes {
         for podRange in podRanges {
             for route in try Self.routes(podRange.family) {
                 guard let gateway = route.gateway else {
-                    // RTPROT_KERNEL, and RTPROT_RA for a prefix that a router has advertised.
-                    if [2, 9].contains(route.origin) { self.connected.append(route.range) }
+                    // RTPROT_RA marks a prefix that a router has advertised.
+                    if [RTPROT_KERNEL, RTPROT_RA].contains(Int32(route.origin)) { self.connected.append(route.range) }
                     continue
                 }
                 guard route.origin == RoutePlan.routeProtocol, podRange.contains(route.range) else { continue }
@@ -38,29 +39,31 @@ package struct KernelRoutes {
     private typealias Route = (range: CIDR, origin: UInt8, link: UInt32, gateway: IPAddress?)
 
     private static func routes(_ family: IPFamily) throws -> [Route] {
-        // RTM_GETROUTE; RT_TABLE_MAIN; RTA_DST, RTA_OIF and RTA_GATEWAY.
-        try Self.dump(type: 26, family: Self.number(family)).compactMap { header, attributes in
-            guard header[4] == 254, let address = attributes[1].flatMap(IPAddress.init(bytes:)),
-                let range = CIDR(address: address, prefixLength: Int(header[1])), let link = attributes[4]
+        try Self.dump(type: RTM_GETROUTE, family: Self.number(family)).compactMap { header, attributes in
+            guard header[4] == RT_TABLE_MAIN.rawValue,
+                let address = attributes[RTA_DST.netlinkValue].flatMap(IPAddress.init(bytes:)),
+                let range = CIDR(address: address, prefixLength: Int(header[1])),
+                let link = attributes[RTA_OIF.netlinkValue]
             else { return nil }
-            return (range, header[5], Netlink.number(link[...]), attributes[5].flatMap(IPAddress.init(bytes:)))
+            let gateway = attributes[RTA_GATEWAY.netlinkValue].flatMap(IPAddress.init(bytes:))
+            return (range, header[5], Netlink.number(link[...]), gateway)
         }
     }
 
     private static func number(_ family: IPFamily) -> Int32 { family == .ipv4 ? AF_INET : AF_INET6 }
 
     private static func neighbours(on link: UInt32, family: Int32) throws -> [(IPAddress, mac: String)] {
-        // RTM_GETNEIGH; NUD_PERMANENT; NDA_DST and NDA_LLADDR.
-        try Self.dump(type: 30, family: family).compactMap { header, attributes in
-            guard Netlink.number(header[4..<8]) == link, header[8] & 0x80 != 0, let mac = attributes[2],
-                let address = attributes[1].flatMap(IPAddress.init(bytes:))
+        try Self.dump(type: RTM_GETNEIGH, family: family).compactMap { header, attributes in
+            guard Netlink.number(header[4..<8]) == link, header[8] & UInt8(NUD_PERMANENT) != 0,
+                let mac = attributes[NDA_LLADDR.netlinkValue],
+                let address = attributes[NDA_DST.netlinkValue].flatMap(IPAddress.init(bytes:))
             else { return nil }
             return (address, RoutePlan.text(mac: mac))
         }
     }
 
     /// `struct rtmsg` and `struct ndmsg` both have 12 bytes, and begin with the family.
-    private static func dump(type: UInt16, family: Int32) throws -> [(header: [UInt8], [UInt16: [UInt8]])] {
+    private static func dump(type: Int, family: Int32) throws -> [(header: [UInt8], [UInt16: [UInt8]])] {
         let request = [UInt8(family)] + [UInt8](repeating: 0, count: 11)
         return try Netlink.ask(.route, type: type, request).filter { $0.count >= 12 }.map { message in
             let attributes = NetlinkAttributes(message.dropFirst(12)).map { ($0.type, Array($0.value)) }

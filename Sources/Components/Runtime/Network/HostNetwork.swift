@@ -1,3 +1,4 @@
+internal import CLinux
 internal import Core
 internal import Crypto
 internal import Documents
@@ -46,12 +47,14 @@ struct HostNetwork {
 
     private static func readChains() throws(SyscallError) -> Set<String> {
         var chains: Set<String> = []
-        // NFPROTO_IPV4 and NFPROTO_IPV6.
-        for (family, suffix) in [(2 as UInt8, ""), (10, Self.ipv6Suffix)] {
-            // NFT_MSG_GETRULE with `struct nfgenmsg`, NFTA_RULE_TABLE; NFTA_RULE_CHAIN.
-            let request = [family, 0, 0, 0] + Netlink.attribute(1, "nat")
-            for rule in try Netlink.ask(.netfilter, type: 10 << 8 | 7, request) {
-                if let name = NetlinkAttributes(rule.dropFirst(4)).text(2) { chains.insert(name + suffix) }
+        let type = UInt16(NFNL_SUBSYS_NFTABLES) << 8 | UInt16(NFT_MSG_GETRULE.rawValue)
+        for (family, suffix) in [(MARTLET_NFPROTO_IPV4, ""), (MARTLET_NFPROTO_IPV6, Self.ipv6Suffix)] {
+            // The request and each answer begin with a `struct nfgenmsg`.
+            let request = [UInt8(family), 0, 0, 0] + Netlink.attribute(NFTA_RULE_TABLE, "nat")
+            for rule in try Netlink.ask(.netfilter, type: type, request) {
+                if let name = NetlinkAttributes(rule.dropFirst(4)).text(NFTA_RULE_CHAIN) {
+                    chains.insert(name + suffix)
+                }
             }
         }
         return chains
