@@ -9,11 +9,12 @@ RUN_PACKAGES := runc containernetworking-plugins nftables iptables iproute2 hapr
 PACKAGES := libnghttp2-dev libprotobuf-c-dev protobuf-c-compiler protobuf-compiler libprotobuf-dev liblmdb-dev libarchive-dev libcrypt-dev zlib1g-dev \
     libyaml-dev libtomlplusplus-dev libjemalloc2 pkg-config python3 crun $(RUN_PACKAGES)
 PEERS := conntrack etcd-client etcd-server containerd skopeo docker-registry curl jq procps python3-websockets wrk wireguard-go wireguard-tools apparmor \
-    openssl python3-venv
+    openssl python3-venv shellcheck
 # Clients that Debian does not have in the versions that tests need (Tests/Testing/TestTools.swift).
 TOOLS := .build/tools/bin/kubectl .build/tools/debian/usr/bin/kubectl .build/tools/python/requirements.txt
 SUDO := $(shell [ "$$(id -u)" = 0 ] || echo sudo)
 FORMATTED := Package.swift Sources Tests
+SHELL_SCRIPTS = .ci/run $(addprefix Sources/Packaging/,postinst postrm prerm) $(shell find Sources Tests findings -name '*.sh')
 # The compiler spends an eighth of its time in glibc's allocator, and little in this one. The programs do not link it.
 SWIFT := LD_PRELOAD=libjemalloc.so.2 MALLOC_CONF=thp:always,metadata_thp:always swift
 # The package manager puts its own -g after any -Xcc flag, so that only its own option spares the C sources theirs.
@@ -125,7 +126,9 @@ hot-symbols: release ## Record anew which functions a cluster runs; due when `ma
 	$(SUDO) Tests/Benchmarks/hot-symbols.py .build/release/martlet > .build/hot-symbols.new
 	gzip -9n < .build/hot-symbols.new > $(HOT_SYMBOLS)
 
-lint: ## Hold the sources against .swift-format.
+lint: ## Hold the sources against .swift-format, and the shell scripts against shellcheck.
+	$(call install,shellcheck)
+	@shellcheck $(SHELL_SCRIPTS)
 	swift format lint --strict --parallel --recursive $(FORMATTED)
 
 format: ## Format the sources in place.

@@ -37,6 +37,7 @@ PY
 # Only what these packages install is on the path.
 seen=$(PATH="$directory/venv/bin" venv/bin/python check.py)
 echo "$seen"
+# shellcheck disable=SC2016 # The backquotes are part of the expected text.
 [ "$seen" = 'dask-kubernetes 2026.3.0, dask 2026.11.0, distributed 2026.11.0
 scheduler: the default `dask-scheduler` is not found; `dask scheduler` runs
 worker: the default `dask-worker` is not found; `dask worker` runs' ]

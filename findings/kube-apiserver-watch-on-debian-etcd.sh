@@ -30,7 +30,8 @@ try() {
         --service-account-issuer https://example --service-account-key-file key --service-account-signing-key-file key \
         --feature-gates "WatchList=$1" >/dev/null 2>&1 &
     for _ in $(seq 600); do get readyz >/dev/null && break; sleep 0.5; done
-    local version=$(get api/v1/namespaces | jq --raw-output .metadata.resourceVersion)
+    local version
+    version=$(get api/v1/namespaces | jq --raw-output .metadata.resourceVersion) || true
     echo "WatchList=$1: ready $(get readyz); no version: $(first ''); from 0: $(first resourceVersion=0);" \
         "from a list's version: $(first "resourceVersion=$version")"
     kill -9 $! && { wait $! || true; } 2>/dev/null

@@ -7,6 +7,7 @@ export PATH=$PATH:/usr/sbin:/sbin ETCDCTL_API=3
 M=$(realpath "$1") many=${2:-100} D=$(mktemp -d)
 F="--data-dir $D/data --state-dir $D/state --kubeconfig $D/kubeconfig"
 export KUBECONFIG=$D/kubeconfig
+# shellcheck source=../ClusterTests/MultiNode/local-cluster.sh
 . "$(dirname "$0")/../ClusterTests/MultiNode/local-cluster.sh"
 until_true() { for _ in $(seq 1200); do "$@" >/dev/null 2>&1 && return; sleep 0.05; done; return 1; }
 reset() { $M reset --force $F >/dev/null; }
@@ -25,6 +26,7 @@ row "a worker's anonymous memory" "$(awk '/^RssAnon/ { print int($2 / 1024) }' /
 # The host's iperf3 and ping, in the network namespaces of two pods or of their nodes.
 up --detach --sample
 ${M%martlet}mctl scale deployment hello --replicas 8 >/dev/null; ${M%martlet}mctl rollout status deployment hello >/dev/null
+# shellcheck disable=SC2012 # Martlet names these files.
 in_pod() { local name=$1; shift; node exec $name -- nsenter --net=$(ls -d $D/state/nodes/$name/netns/* | head -n 1) "$@"; }
 in_node() { local name=$1; shift; node exec $name -- "$@"; }
 for place in node pod; do
@@ -40,7 +42,7 @@ reset
 up --nodes 3 --control-planes 3
 SERVER=https://172.30.0.2:6443 REQUEST_TIMEOUT=0.5
 for fault in kill pause cut; do
-    for round in 1 2 3; do
+    for _ in 1 2 3; do
         until_true leader; victim=$(leader); begin_load
         fault_$fault $victim; writes_go_on; writes_go_on; until_true node start $victim
         end_load > $D/verdict

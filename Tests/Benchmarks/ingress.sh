@@ -41,6 +41,7 @@ jq -n '{apiVersion: "v1", kind: "List", items: [
 curl -sf -o /dev/null --retry 20 --retry-delay 1 --retry-all-errors --noproxy '*' -H 'Host: h50.test' 192.0.2.1/p5
 # The kernel shares the processors out by control groups.
 group=$(grep -om 1 'martlet.*-ingress$' /proc/$(cat $D/state/ingress/haproxy.pid)/cgroup || echo none)
+# shellcheck disable=SC2044 # The names of control groups have no spaces.
 for directory in $(find /sys/fs/cgroup -maxdepth 2 -name $group); do cat $D/bare.pid > $directory/cgroup.procs; done
 
 ticks() { for pid in $(pgrep -f "haproxy.* $1"); do cat /proc/$pid/stat; done | awk '{ sum += $14 + $15 } END { print sum }'; }

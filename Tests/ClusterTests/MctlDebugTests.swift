@@ -10,83 +10,11 @@ struct MctlDebugTests {
 
     @Test(.isolatedMachine, .needs("/usr/bin/python3", "/usr/bin/script")) func theSameIsMade() throws {
         let output = try IsolatedMachine.run(
-            MctlStreamTests.start + """
-                cat > $D/rich.yaml <<'YAML'
-                \(Self.rich)
-                YAML
-                k apply -f $D/rich.yaml >/dev/null; k wait --for=condition=Ready pod/rich --timeout=120s >/dev/null
-                printf '{"env":[{"name":"X","value":"y"}],"securityContext":{"runAsUser":0}}' > $D/custom.json
-                cat > $D/spec.py <<'PY'
-                \(Self.spec)
-                PY
-                image=martlet.local/hello:1 node=$(kubectl get nodes -o jsonpath='{.items[0].metadata.name}')
-                # Debugs by either program, under names that begin with k and m, and compares what comes of it.
-                both() {
-                    timeout 60 kubectl debug "${@//@/k}" </dev/null >$D/out1 2>$D/err1 & local one=$!
-                    timeout 60 $MCTL debug "${@//@/m}" </dev/null >$D/out2 2>$D/err2; s2=$?; wait $one; s1=$?
-                    sed -Ei 's/debugger-[a-z0-9]{5}\\.$/debugger-ID./' $D/out1 $D/out2
-                    cmp -s $D/out1 $D/out2 && cmp -s $D/err1 $D/err2 && [ $s1 = $s2 ] && return
-                    echo "$*: status $s1 and $s2"; diff $D/out1 $D/out2; diff $D/err1 $D/err2
-                }
-                made() { kubectl get $1 -o json | python3 $D/spec.py $2; }
-                # Only the specs of the copies are compared: they need not run.
-                k cordon $node >/dev/null
-                echo "== copies"
-                for profile in \(Self.profiles.joined(separator: " ")); do
-                    both rich --copy-to=@-$profile --profile=$profile --image=$image -c d --env=A=b -- sh -c 'exit 0'
-                    diff <(made pod/k-$profile copy) <(made pod/m-$profile copy)
-                done
-                both rich --copy-to=@-set --set-image="*=$image,c=other:1" --profile=general --same-node
-                diff <(made pod/k-set copy) <(made pod/m-set copy)
-                both rich --copy-to=@-keep --image=$image --profile=general --keep-labels --keep-annotations \\
-                    --keep-liveness --share-processes=false --keep-init-containers=false --arguments-only -- a b
-                diff <(made pod/k-keep copy) <(made pod/m-keep copy)
-                both rich --copy-to=@-change -c c --profile=sysadmin -- sleep 9
-                diff <(made pod/k-change copy) <(made pod/m-change copy)
-                both rich --copy-to=@-custom --image=$image --profile=general --custom=$D/custom.json
-                diff <(made pod/k-custom copy) <(made pod/m-custom copy)
-                both @-change --copy-to=@-replaced --replace --image=$image --profile=general
-                k get pod k-change m-change | sort
-                echo "== ephemeral"
-                for profile in \(Self.profiles.joined(separator: " ")); do
-                    both rich --profile=$profile --image=$image -c @-$profile --target=c --env=A=b -- sh -c 'exit 0'
-                done
-                both rich --image=$image --profile=general --custom=$D/custom.json
-                made pod/rich ephemeral
-                echo "== node"
-                for profile in \(Self.profiles.joined(separator: " ")); do
-                    both node/$node --profile=$profile --image=$image -c @ --quiet -- sh -c 'exit 0'
-                done
-                kubectl get pods -o json | python3 $D/spec.py nodes
-                echo "== attached"
-                for program in kubectl $MCTL; do
-                    for words in 'read x; echo got $x' 'read x; sleep 1; echo slow $x'; do
-                        echo typed | timeout 120 $program debug rich -i --quiet --profile=general \\
-                            --image=$image -- sh -c "$words" 2>/dev/null
-                        echo "status $?"
-                    done
-                done
-                echo "== refused"; tried=
-                try debug
-                try debug rich
-                try debug rich --image=A
-                try debug rich --image=a --set-image=b=c
-                try debug rich --image=a --replace
-                try debug rich --image=a --same-node
-                try debug rich --copy-to=x
-                try debug rich --copy-to=x -- ls
-                try debug rich --copy-to=x --image=a --target=c
-                try debug rich --image=a -t
-                try debug rich --image=a --profile=none
-                try debug rich --image=a --image-pull-policy=Some
-                try debug nopod --image=a
-                try debug deploy/hello --image=a
-                try debug rich --image=a --custom=$D/none
-                try debug rich --image=a -c c
-                try debug rich --attach --copy-to=x -- ls
-                try debug node/none --image=a
-                echo $tried
-                """
+            MctlStreamTests.start
+                + ShellScript.text(
+                    "MctlDebug/the-same-is-made",
+                    variables: ["profiles": Self.profiles.joined(separator: " ")]
+                )
         )
         #expect(
             output["copies"] == """
@@ -106,49 +34,4 @@ struct MctlDebugTests {
         let all = Array(repeating: "1", count: 18).joined(separator: " ")
         #expect(output["refused"] == all, "\(output["refused"] ?? "")")
     }
-
-    private static let rich = """
-        apiVersion: v1
-        kind: Pod
-        metadata: {name: rich, labels: {app: rich}, annotations: {note: kept}}
-        spec:
-          terminationGracePeriodSeconds: 1
-          initContainers: [{name: i, image: "martlet.local/hello:1", command: [sh, -c, "true"]}]
-          containers:
-          - name: c
-            image: martlet.local/hello:1
-            command: [sh, -c, "while true; do sleep 1; done"]
-            args: [x]
-            livenessProbe: {exec: {command: [busybox, "true"]}, timeoutSeconds: 60}
-            readinessProbe: {exec: {command: [busybox, "true"]}, timeoutSeconds: 60}
-            startupProbe: {exec: {command: [busybox, "true"]}, periodSeconds: 1, timeoutSeconds: 60}
-            securityContext: {capabilities: {add: [CHOWN]}}
-        """
-
-    /// Shows what matters of a pod, or compares the containers or pods that either program has made.
-    private static let spec = """
-        import json, re, sys
-        what = sys.argv[1]; data = json.load(sys.stdin)
-        def text(value):
-            text = json.dumps(value, sort_keys=True)
-            made = "kube-api-access-[a-z0-9]{5}|debugger-[a-z0-9]{5}|\\"name\\": \\"[km](-[a-z]+)?\\""
-            return re.sub(made, "NAME", text)
-        def pod(data):
-            spec = dict(data["spec"])
-            if what == "copy": spec.pop("nodeName", None)
-            m = data["metadata"]
-            return text([spec, m.get("labels"), m.get("annotations")])
-        def pairs(texts, word):
-            texts = sorted(texts)
-            ones, others = texts[::2], texts[1::2]
-            for one, other in zip(ones, others):
-                if one != other: print(one); print(other)
-            print(len(texts), word + ",", sum(a == b for a, b in zip(ones, others)), "pairs")
-        if what == "copy": print(pod(data))
-        elif what == "ephemeral":
-            # The last ones bear names that were made up.
-            made = data["spec"]["ephemeralContainers"]
-            pairs([text(c) for c in made], "containers")
-        else: pairs([pod(p) for p in data["items"] if p["metadata"]["name"].startswith("node-debugger")], "pods")
-        """
 }

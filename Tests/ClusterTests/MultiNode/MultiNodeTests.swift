@@ -53,28 +53,10 @@ struct MultiNodeTests {
         let worker = LongTests.cases(["'TLS bootstrap'", "discovery", "'pod CIDR'"])
         let controlPlane = LongTests.cases(["'store member'", "discovery", "quorum"])
         let output = try IsolatedMachine.run(
-            Self.hosts + #"""
-                $M init $F --upload-certs > $D/init 2>&1 || cat $D/init
-                interrupt() {
-                    local step=$1; shift
-                    local directories="--data-dir $D/near --state-dir $D/near-state"
-                    coproc JOIN { exec nsenter -t ${host[near]} -n -u $M "$@" $directories; }
-                    local pid=$JOIN_PID; grep -qF -- "$step" <&${JOIN[0]}; kill -9 $pid; wait $pid
-                }
-                try() {
-                    echo "== $1"; read -r _ join < <(grep '^martlet join' $D/init | $2 -n 1); shift 2
-                    for step; do
-                        interrupt "$step" $join --kubeconfig $D/near-kubeconfig 2>/dev/null
-                        k annotate --overwrite namespace default step="$step" >/dev/null || echo "no write after $step"
-                        at near $join --kubeconfig $D/near-kubeconfig > $D/again || cat $D/again
-                        k get nodes --no-headers | awk '{ print $2 }' | xargs
-                        on near $M leave --data-dir $D/near > $D/left || cat $D/left
-                    done
-                    k get nodes -o name; ls $D | grep -c near
-                }
-                try worker tail \#(worker.joined(separator: " "))
-                try 'control plane' head \#(controlPlane.joined(separator: " "))
-                """#
+            Self.hosts + ShellScript.text("MultiNode/interrupted-join") + """
+                try worker tail \(worker.joined(separator: " "))
+                try 'control plane' head \(controlPlane.joined(separator: " "))
+                """
         )
         let expected = String(repeating: "Ready Ready\n", count: worker.count) + "node/first\n0"
         KubectlScript.compare(output, ["worker": expected, "control plane": expected])
@@ -141,23 +123,11 @@ struct MultiNodeTests {
             return options.tunnelName
         }
         let output = try IsolatedMachine.run(
-            Self.hosts + #"""
-                mount -t tmpfs none /run; F="--data-dir $D/first --state-dir /run/first --kubeconfig $KUBECONFIG"
-                near() { on near $M "$@" --data-dir $D/near --state-dir /run/near; }
-                { on first wireguard-go \#(tunnels[0]); on near wireguard-go \#(tunnels[1]); } >/dev/null
-                $M init $F --network-encryption > $D/init 2>&1 || cat $D/init
-                read -r _ join < <(tail -n 1 $D/init)
-                $M up $F --detach --sample >/dev/null; near $join >/dev/null
-                on near nft 'table ip seen { chain plain { type filter hook prerouting priority -400
-                    iifname up1 ip saddr 10.244.0.0/16 counter; }; }'
-                echo "== traffic"
-                pod=$(k get pods -o jsonpath='{.items[0].status.podIP}')
-                eventually on near curl -sf -m 2 $pod:8080 | cut -c 1-5
-                k exec deploy/hello -- cat /sys/class/net/eth0/mtu
-                on near wg show all transfer | awk '{ print ($3 > 0 && $4 > 0) }' | uniq
-                on near nft list table ip seen | grep -o 'packets [0-9]*'
-                near reset >/dev/null
-                """#
+            Self.hosts
+                + ShellScript.text(
+                    "MultiNode/the-pod-network-is-encrypted",
+                    variables: ["first_tunnel": tunnels[0], "near_tunnel": tunnels[1]]
+                )
         )
         KubectlScript.compare(output, ["traffic": "hello\n1440\n1\npackets 0"])
     }

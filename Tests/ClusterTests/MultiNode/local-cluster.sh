@@ -1,3 +1,4 @@
+# shellcheck shell=bash
 # Shell functions for clusters of `martlet up --nodes`, in tests and in `make bench-cluster`.
 # They need $M (martlet), $D (a directory), $F (the flags for a cluster in it), $KUBECONFIG and `until_true`.
 

@@ -16,7 +16,7 @@ echo "== services"
 eventually fetch one two.default; eventually fetch two one; eventually fetch two two.default
 echo "== ports"
 for host in b c; do eventually get [fd00:172:30::$host]:$(field service/two '.spec.ports[0].nodePort'); done
-eventually get [fd00:172:30::c]:8081
+eventually get '[fd00:172:30::c]:8081'
 echo "== through the API server"
 eventually k get --raw /api/v1/namespaces/default/services/two/proxy/
 kubectl port-forward pod/two 8000:8080 >/dev/null 2>&1 & eventually get localhost:8000; kill $!
@@ -27,6 +27,6 @@ kind: NetworkPolicy
 metadata: {name: only-one}
 spec: {podSelector: {matchLabels: {app: two}}, ingress: [{from: [{podSelector: {matchLabels: {app: one}}}]}]}
 YAML
-is_closed() { ! get [fd00:172:30::c]:8081; }; until_true is_closed && eventually fetch one two
+is_closed() { ! get '[fd00:172:30::c]:8081'; }; until_true is_closed && eventually fetch one two
 echo "== reset"
 $M reset $F >/dev/null; traces | diff $D/before -

@@ -18,15 +18,15 @@ read -r four six < <(field service/web '.spec.clusterIPs[*]')
 for target in [$pod]:8080 $four [$six]; do eventually get $target; done
 echo "== from outside"
 for port in $(field service/web '.spec.ports[0].nodePort') 8081; do
-    for host in 192.0.2.1 [2001:db8:1::1]; do eventually outside curl -sfg -m 2 --noproxy '*' $host:$port; done
+    for host in 192.0.2.1 '[2001:db8:1::1]'; do eventually outside curl -sfg -m 2 --noproxy '*' $host:$port; done
 done
-outside curl -sg -m 20 --noproxy '*' --cacert $D/data/pki/ca.crt https://[2001:db8:1::1]:6443/livez; echo
+outside curl -sg -m 20 --noproxy '*' --cacert $D/data/pki/ca.crt 'https://[2001:db8:1::1]:6443/livez'; echo
 echo "== from a pod"
 eventually fetch web [$six]
 resolves() { k exec web -- nslookup -type=AAAA web.default.svc.cluster.local | grep -q " $six$"; }
 until_true resolves && echo resolved
 outside busybox httpd -f -p 80 -h $D >/dev/null 2>&1 & echo world > $D/index.html
-eventually fetch web [2001:db8:1::2]
+eventually fetch web '[2001:db8:1::2]'
 echo "== repaired"
 ip link delete $(ip -br link show type bridge | cut -d ' ' -f 1); eventually get [$pod]:8080
 echo "== the families stay"

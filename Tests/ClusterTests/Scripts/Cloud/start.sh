@@ -3,6 +3,7 @@ prints() { local text=$1; shift; "$@" | grep -qE -- "$text"; }
 lacks() { ! prints "$@"; }
 get() { k get $1 -o jsonpath="$2"; echo; }
 told() { k get events -A --field-selector reason=$1 -o jsonpath='{range .items[*]}{.message}{"\n"}{end}'; }
+# shellcheck disable=SC2120 # The fragments that follow pass arguments.
 up() { $M up $F --nodes 2 --cloud-provider external "$@" > $D/up 2>&1 || cat $D/up; }
 inventory() {
     cat > $D/inventory.new <<YAML

@@ -5,7 +5,7 @@ jq -n --arg layer sha256:$(sha256sum layer.tar | cut -c 1-64) '{
     rootfs: {type: "layers", diff_ids: [$layer]},
     config: {Cmd: ["/bin/busybox", "httpd", "-f", "-p", "80", "-h", "/bin"]}}' > config.json
 echo '[{"Config": "config.json", "RepoTags": ["web:1"], "Layers": ["layer.tar"]}]' > manifest.json
-tar -cf ../web.tar *.json layer.tar; cd $D
+tar -cf ../web.tar -- *.json layer.tar; cd $D
 cat > containerd.toml <<END
 version = 2
 root = "$D/containerd"

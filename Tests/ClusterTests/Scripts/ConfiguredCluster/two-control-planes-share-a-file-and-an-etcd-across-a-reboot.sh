@@ -20,7 +20,7 @@ echo "== first"; martlet up $F --config config.yaml | grep Error; look
 echo "== forgotten"; configure $D/plain.yaml < /dev/null
 martlet config validate $D/plain.yaml --data-dir $D/data | grep -o 'a cluster of --nodes 2'
 echo "== reboot"; k create configmap kept >/dev/null; martlet stop --data-dir $D/data | grep Error
-kill ${etcds[@]}; wait ${etcds[@]}; start_etcd 3; martlet up --data-dir $D/data | grep Error; look
+kill "${etcds[@]}"; wait "${etcds[@]}"; start_etcd 3; martlet up --data-dir $D/data | grep Error; look
 echo "== failures"; kill ${etcds[1]}
 holder=$(eventually kubectl get lease -n kube-system martlet-control-plane \
     -o jsonpath='{.spec.holderIdentity}')

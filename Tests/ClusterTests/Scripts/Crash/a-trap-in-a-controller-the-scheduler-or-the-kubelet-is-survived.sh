@@ -4,7 +4,7 @@ skipped() { k get events --field-selector type=Warning,reason=SkippedAfterCrashe
 # Each crash is reported with its object and the function that trapped.
 blamed() { grep -l "^object: $1 default/$2 (UID .*) in $3$" $D/data/crashes/* | xargs grep -l $4; }
 twice() { [ $(blamed "$@" | wc -l) = 2 ]; }
-reported() { until_true twice "$@" && echo reported twice || cat $D/data/crashes/*.txt; }
+reported() { if until_true twice "$@"; then echo reported twice; else cat $D/data/crashes/*.txt; fi; }
 runs() { k run $1 $image >/dev/null; k wait pod/$1 --for=condition=Ready --timeout=120s; }
 sleeps() { pgrep -fx '[/a-z ]*sleep 1234'; }
 

@@ -31,6 +31,7 @@ until_true has "400m "; limits; echo
 k get pod p -o jsonpath='{.status.containerStatuses[0].restartCount}'; echo
 id=$(k get pod p -o jsonpath='{.status.containerStatuses[0].containerID}'); id=${id#*//}
 # Version 1 or 2, of the container and of its pod.
+# shellcheck disable=SC2044 # The names of control groups have no spaces.
 for group in $(find /sys/fs/cgroup -type d -name "*$id*"); do
     for place in $group $group/..; do
         cat $place/{cpu.max,cpu.cfs_quota_us,memory.max,memory.limit_in_bytes} 2>/dev/null

@@ -37,7 +37,7 @@ k create secret generic s --from-literal=password=hunter2 >/dev/null
 echo "== audit"; log=$D/data/audit/audit.log
 until_true grep -q '"verb":"create".*"resource":"secrets"' $log
 stat -c '%a %U' $D/data/audit $log
-grep -c hunter2 $log; grep -v '"level":"Metadata"' $log | wc -l
+grep -c hunter2 $log; grep -vc '"level":"Metadata"' $log
 grep -E '"verb":"(get|list|watch)"' $log | grep -v '"resource":"secrets"' \
     | grep -cE '"username":"system:(kube-|node:|martlet)'
 grep '"username":"kubernetes-admin"' $log | grep -vcE '"userAgent":"(kubectl|curl|martlet-sample)'

@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 echo "== unsafe label"
 $M up $F --ingress-node-selector kubernetes.io/hostname=a 2>&1 | grep -o 'may set.*itself,'
-label=node-role.kubernetes.io/ingress
+label='node-role.kubernetes.io/ingress'
 up() { timeout 100 $M up $F --node-ip 192.0.2.1 --ingress-node-selector $label --detach > $D/up 2>&1; }
 up || { cat $D/up; exit; }
 node=$(k get nodes -o jsonpath='{.items[0].metadata.name}')

@@ -8,7 +8,7 @@ k create ingress web --rule 'web.test/*=web:http,tls=web' --rule web.test/ws=web
 k rollout status deploy/web --timeout 140s >/dev/null
 eventually get http://web.test; eventually call 80
 for version in 1.1 2; do eventually get --http$version -w '%{http_version}\n' https://web.test; done
-node=[2001:db8::1] get http://web.test
+node='[2001:db8::1]' get http://web.test
 grep -c -m 1 'martlet.*-ingress$' /proc/$(cat $D/state/ingress/haproxy.pid)/cgroup
 echo "== status"; eventually eval "k get ingress web -o jsonpath='{..ip}' | grep -ow $address"
 echo "== problem"

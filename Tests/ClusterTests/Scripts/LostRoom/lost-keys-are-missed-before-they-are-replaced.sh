@@ -5,7 +5,7 @@ up >/dev/null; kubectl create secret generic a --from-literal=b=c >/dev/null
 echo "== other"; up --secure-port 7443 | grep -o 'secure-port is.*'
 stop; keys=$D/data/pki/encryption.yaml; mv $keys $D/saved
 echo "== lost"; up; ls $keys 2>/dev/null
-echo "== restored"; cp $D/saved $keys; up >/dev/null; k get secret a -o jsonpath={.data.b}; echo
+echo "== restored"; cp $D/saved $keys; up >/dev/null; k get secret a -o jsonpath='{.data.b}'; echo
 stop; rm -f $D/state/runtime.sock; mkdir -p $D/state/runtime.sock/in-the-way
 echo "== no runtime"; timeout 5 $M up $F --detach 2>&1 | grep -c "Ready after"
 stop; rm -r $D/state/runtime.sock $keys

@@ -13,7 +13,7 @@ end $taken
 echo "== refused"; tried=
 try port-forward served
 try port-forward nopod 80
-try port-forward done 80
+try port-forward 'done' 80
 try port-forward served 0
 try port-forward served 70000
 try port-forward served a:80

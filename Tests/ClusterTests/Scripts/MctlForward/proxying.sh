@@ -33,7 +33,7 @@ prefixed() {
 }
 echo "== plain"; flags=(); ask plain
 echo "== prefixed"
-flags=(--api-prefix=/custom/ --www=$D/www --reject-methods=DELETE --accept-paths='^/version,^/api')
+flags=(--api-prefix=/custom/ --www="$D/www" --reject-methods=DELETE --accept-paths='^/version,^/api')
 ask prefixed
 echo "== socket"; rm $D/log
 timeout 120 $MCTL proxy -u $D/socket >$D/log & pid=$!

@@ -16,7 +16,7 @@ k wait --for=condition=Ready pod/web pod/friend --timeout=120s >/dev/null
 target=[$(address web)]:8080
 echo "== baseline"; blocked friend $target
 echo "== policy"; allow_web; eventually reach friend $web
-echo "== nodes"; blocked friend [2001:db8:1::1]:10250
+echo "== nodes"; blocked friend '[2001:db8:1::1]:10250'
 echo "== admin"
 admin Admin first "priority: 0, ingress: [{action: Deny, from: $all}]"; blocked friend $target
 echo "== invalid"

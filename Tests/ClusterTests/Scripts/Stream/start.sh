@@ -1,4 +1,5 @@
 # shellcheck shell=bash
+# shellcheck disable=SC2218 # The prelude defines the first `k`.
 timeout 100 $M up $F --detach --sample >/dev/null
 k run pod --image=martlet.local/hello:1 --command -- sh -c 'while true; do sleep 1; done' >/dev/null
 k wait --for=condition=Ready pod/pod --timeout=120s >/dev/null

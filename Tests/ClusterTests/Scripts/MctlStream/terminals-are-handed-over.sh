@@ -1,0 +1,66 @@
+# shellcheck shell=bash
+k apply -f $D/two.yaml >/dev/null; k wait --for=condition=Ready pod/two --timeout=120s >/dev/null
+# Plays a user at a terminal, whose size changes while a command runs, and compares its settings at the end.
+cat > $D/terminal.py <<'PY'
+import fcntl, os, pty, re, signal, struct, subprocess, sys, termios
+what, program = sys.argv[1:3]
+master, slave = pty.openpty()
+def size(rows, columns): fcntl.ioctl(master, termios.TIOCSWINSZ, struct.pack("HHHH", rows, columns, 0, 0))
+size(40, 100)
+before = termios.tcgetattr(slave)
+script = "while read x; do [ $x = size ] && stty size; [ $x = end ] && exit 3; done"
+arguments = {"exec": ["exec", "-it", "pod", "--", "sh", "-c", script],
+    "attach": ["attach", "-it", "two", "-c", "a"]}[what]
+def lead(): os.setsid(); fcntl.ioctl(0, termios.TIOCSCTTY, 0)
+child = subprocess.Popen([program] + arguments, stdin=slave, stdout=slave, stderr=slave, preexec_fn=lead)
+seen = ""
+def read(): return os.read(master, 1000).decode().replace("\r", "")
+def until(text):
+    global seen
+    while text not in seen: seen += read()
+    kept, _, seen = seen.partition(text)
+    for line in kept.split("\n"):
+        # What was typed comes back, and a shell may show it anew.
+        if line and line not in ["size", "typed", "end"]: print(line)
+    print(text)
+def ask(wanted):
+    # A size travels beside the input: ask until it is there, once an answer. Of none busybox says that its
+    # standard input is wrong.
+    answer = None
+    while not answer or answer[1] != wanted:
+        os.write(master, b"size\r")
+        seen = ""
+        while not (answer := re.search("([0-9]+ [0-9]+|standard input)\n", seen)): seen += read()
+    print(answer[1], flush=True)
+if what == "exec":
+    ask("40 100")
+    print("raw" if not termios.tcgetattr(slave)[3] & termios.ICANON else "lines")
+    size(50, 120)
+    os.kill(child.pid, signal.SIGWINCH)
+    ask("50 120")
+    os.write(master, b"end\r")
+    while "exit code 3" not in seen: seen += read()
+    print(re.search("command terminated.*", seen)[0])
+else:
+    until("If you don't see a command prompt, try pressing enter.")
+    os.write(master, b"typed\r")
+    while "got typed" not in seen: seen += read()
+    print("got typed")
+    os.write(master, b"\rend\r")
+    while "is running" not in seen: seen += read()
+    print(re.search("Session ended.*", seen)[0])
+print("status", child.wait())
+print("as before" if termios.tcgetattr(slave) == before else "changed")
+PY
+# Each session ends the container that it attaches to.
+restarts=0; runs() {
+    k get pod two -o jsonpath='{range .status.containerStatuses[0]}{.restartCount} {.state}{end}' |
+        grep "^$restarts ..running"
+}
+for program in kubectl $MCTL; do
+    echo "== exec ${program##*/}"
+    timeout 60 python3 $D/terminal.py exec $program
+    echo "== attach ${program##*/}"
+    until_true runs; restarts=$((restarts + 1))
+    timeout 60 python3 $D/terminal.py attach $program | sed s/kubectl/mctl/
+done

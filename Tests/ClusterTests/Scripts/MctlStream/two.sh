@@ -1,0 +1,15 @@
+# shellcheck shell=bash
+cat > $D/two.yaml <<'YAML'
+apiVersion: v1
+kind: Pod
+metadata: {name: two}
+spec:
+  initContainers: [{name: i, image: "martlet.local/hello:1", command: [sh, -c, "true"]}]
+  containers:
+  - name: a
+    image: "martlet.local/hello:1"
+    command: [sh, -c, "while read x; do [ $x = end ] && exit 0; [ $x ] && echo got $x; done"]
+    stdin: true
+    tty: true
+  - {name: b, image: "martlet.local/hello:1", command: [sh, -c, "while true; do sleep 1; done"]}
+YAML
