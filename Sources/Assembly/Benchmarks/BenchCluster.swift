@@ -18,7 +18,7 @@ final class BenchCluster {
     private var process: ServerProcess?
     private let kubeconfig: String
 
-    /// The image that `addSampleImage` brings.
+    /// The name of the image that `addSampleImage` adds.
     let sampleImage = SampleImage.name
 
     /// - Parameter program: another build of martlet; nil for the measured one.
@@ -45,8 +45,8 @@ final class BenchCluster {
         return process
     }
 
-    /// Gives `body` a cluster to start, which is removed afterwards, even when this process is told to end: then throws
-    /// `ExitCode`.
+    /// Runs `body` with a cluster that is not started yet, and removes the cluster afterwards. If this process is told
+    /// to end, it also removes the cluster, and throws `ExitCode`.
     static func run<Result: Sendable>(
         program: String? = nil,
         _ body: @escaping @Sendable (BenchCluster) async throws -> Result
@@ -63,7 +63,7 @@ final class BenchCluster {
             }
             try await cluster.remove()
         }
-        // As shells say of a program that was interrupted.
+        // Shells use this status for a program that was interrupted.
         guard let value = result.withLock({ $0 }) else { throw ExitCode(130) }
         return value
     }
@@ -71,7 +71,7 @@ final class BenchCluster {
     /// The cluster's startup options.
     func options() throws -> ClusterOptions { try ClusterFlags.parse(self.flags).options() }
 
-    /// Starts the cluster and returns when its API server and node are ready: how long that took.
+    /// Starts the cluster and returns the time until its API server and node were ready.
     func start() async throws -> Duration {
         let clock = ContinuousClock()
         let start = clock.now
@@ -89,7 +89,7 @@ final class BenchCluster {
         guard Files.exists(self.kubeconfig), let client = try? self.makeClient() else {
             return false
         }
-        // Until the server answers, every answer is an error.
+        // Requests fail until the server is up.
         let nodes: ObjectList<CoreV1.Node>? = try? await client.list()
         await client.shutdown()
         return nodes?.items.contains { node in

@@ -8,7 +8,7 @@ struct PodLatency {
     var image: String
     var namespace = "default"
 
-    /// One pod after the other; each is gone before the next is made.
+    /// Measures pods one at a time; each is deleted before the next is created.
     ///
     /// - Parameter whileRunning: called with each running pod.
     func measure(count: Int, whileRunning: (CoreV1.Pod) async throws -> Void) async throws -> Samples {
@@ -65,7 +65,7 @@ struct PodLatency {
         return duration
     }
 
-    /// The pod that an event shows running.
+    /// Returns the event's pod if it is running.
     private static func running(_ event: WatchEvent<CoreV1.Pod>) throws -> CoreV1.Pod? {
         guard case .modified(let pod) = event else { return nil }
         if pod.status.phase == "Failed" {

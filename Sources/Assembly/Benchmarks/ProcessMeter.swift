@@ -5,7 +5,7 @@ internal import Linux
 /// The resource usage of a process, or of all processes of a node, read from /proc (proc(5)).
 struct ProcessMeter {
     var pid: Int32
-    /// The processes that are counted with it.
+    /// The forked processes whose usage is added to that of the main process.
     var forks: [Int32] = []
 
     var processes: [Int32] { [self.pid] + self.forks }
@@ -17,9 +17,8 @@ struct ProcessMeter {
 
     private var meters: [ProcessMeter] { self.processes.map { ProcessMeter(pid: $0) } }
 
-    /// The memory that the processes have resident, and the part of that which is their own and not a file's, in bytes.
-    /// Pages that they share count once. For those of files that is a lower bound, since /proc does not tell by whom
-    /// they are shared.
+    /// Returns the processes' resident memory and its anonymous part, in bytes. Shared pages count once. For
+    /// file-backed pages that is a lower bound, since /proc does not tell which processes share them.
     func resident() -> (totalBytes: Int, anonymousBytes: Int) {
         let meters = self.meters
         guard meters.count > 1 else { return (self.field("VmRSS", of: "status"), self.field("RssAnon", of: "status")) }
@@ -28,12 +27,13 @@ struct ProcessMeter {
         return (own + (files.max() ?? 0), own)
     }
 
-    /// The most that the process had resident since it began or `resetPeak()`, in bytes.
+    /// Returns the process's peak resident memory since its start or `resetPeak()`, in bytes.
     func peakResidentBytes() -> Int {
         self.sum("VmHWM", of: "status")
     }
 
-    /// Makes the peak what is resident now (proc(5), clear_refs); another user's process keeps its own.
+    /// Resets the peak to the current resident memory (proc(5), clear_refs). It has no effect on another user's
+    /// process.
     func resetPeak() {
         for pid in self.processes { try? Files.write(Array("5".utf8), to: "/proc/\(pid)/clear_refs") }
     }
@@ -64,7 +64,7 @@ struct ProcessMeter {
         return .milliseconds(busy * 1000 / Int64(sysconf(Int32(_SC_CLK_TCK))))
     }
 
-    /// The processes whose command lines contain all of some words.
+    /// Returns the processes whose command lines contain all of `words`.
     static func find(_ words: [String]) -> [Int32] {
         let entries = (try? Files.names(in: "/proc")) ?? []
         return entries.compactMap { Int32($0) }.filter { pid in

@@ -2,8 +2,8 @@ internal import FoundationEssentials
 internal import Glibc
 internal import Linux
 
-/// Programs that do nothing but keep processors busy, each in a session of its own, so that the kernel weighs it as one
-/// of many users' (sched(7), autogroups). Where nobody ends them they end by themselves.
+/// Busy loops that keep the CPUs occupied. Each has a session of its own, so that the kernel schedules it like another
+/// user's work (sched(7), autogroups). They end by themselves after a time limit.
 final class ProcessorLoad {
     private var leaders: [Int32] = []
 
@@ -20,7 +20,7 @@ final class ProcessorLoad {
         }
     }
 
-    /// As many as keep all processors busy.
+    /// The number of processes that keeps all CPUs busy.
     static var processesForAll: Int { ProcessInfo.processInfo.activeProcessorCount }
 
     /// Ends them, and returns when they are gone.

@@ -1,10 +1,10 @@
-/// Measured durations, and what is said of them.
+/// Measured durations and their statistics.
 struct Samples {
     private(set) var values: [Duration] = []
 
     init() {}
 
-    /// Values that were measured already, in order of size from here on.
+    /// Creates samples from existing measurements, which it sorts.
     init(_ values: [Duration]) {
         self.values = values.sorted()
     }
@@ -13,7 +13,7 @@ struct Samples {
         self.values.append(value)
     }
 
-    /// The value that a share of all values do not exceed (nearest rank); zero of none.
+    /// Returns the nearest-rank percentile for a share between 0 and 1; zero if there are no values.
     func percentile(_ share: Double) -> Duration {
         let sorted = self.values.sorted()
         guard !sorted.isEmpty else { return .zero }

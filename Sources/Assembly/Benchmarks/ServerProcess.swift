@@ -24,21 +24,21 @@ final class ServerProcess {
         )
     }
 
-    /// Makes a temporary directory for the servers of a benchmark, which removes it.
+    /// Creates a temporary directory for a benchmark's servers. The caller removes it.
     static func makeDirectory(for benchmark: String, mode: UInt32 = 0o755) throws -> String {
         let directory = "\(CurrentProcess.temporaryDirectory)/martlet-\(benchmark)-\(CurrentProcess.id)"
         try Files.makeDirectories(directory, mode: mode)
         return directory
     }
 
-    /// Throws if it ended by itself.
+    /// Throws if the process has exited.
     func check() throws {
         if try self.handle?.waitForExit(milliseconds: 0) == false { return }
         self.waitForEnd()
         throw BenchError(message: "\(self.name) stopped with status \(self.exitStatus)")
     }
 
-    /// Starts it, again if it ran before.
+    /// Starts or restarts the process.
     func start() throws {
         self.pid = try self.child.start()
         self.handle = try ProcessHandle(pid: self.pid)
@@ -57,7 +57,7 @@ final class ServerProcess {
         throw BenchError(message: "\(self.name) did not answer within \(Self.startTime)")
     }
 
-    /// Ends it as a power cut would. Returns when the signal was sent.
+    /// Kills the process with SIGKILL, and returns the time at which the signal was sent.
     func kill() -> ContinuousClock.Instant {
         let now = ContinuousClock.now
         try? self.handle?.signal(Signal.kill)

@@ -47,7 +47,7 @@ struct CertsCommand: AsyncParsableCommand {
         It needs a cluster of `martlet init`, which a cluster of `martlet up` can become.
         """
 
-    /// Carries out a stage, and prints what `text` says about it.
+    /// Performs the next stage of a rotation, and prints the description that `text` returns for it.
     private static func rotate(
         _ subject: KeyRotation.Subject,
         of options: ClusterOptions,

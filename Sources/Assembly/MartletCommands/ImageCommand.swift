@@ -89,7 +89,7 @@ struct ImageCommand: AsyncParsableCommand {
         func run() async throws {
             let stores = try self.flags.stores().filter { try $0.find(self.name) != nil }
             guard !stores.isEmpty else { throw BootstrapError(.file, "no image \(self.name)") }
-            // Which containers run is known to the runtime alone: without it no layer counts as free.
+            // Only the runtime knows which containers run, so all layers are treated as in use.
             for store in stores { try store.remove(self.name, layersInUse: Set(try store.list().flatMap(\.layers))) }
         }
     }

@@ -2,7 +2,7 @@ internal import ArgumentParser
 internal import Cluster
 internal import Core
 
-/// `martlet leave`: takes this machine out of its cluster, which goes on.
+/// `martlet leave`: removes this machine from its cluster, which keeps running.
 struct LeaveCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "leave",

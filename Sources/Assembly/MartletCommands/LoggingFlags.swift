@@ -6,7 +6,7 @@ struct LoggingFlags: ParsableArguments {
     @Flag(name: .shortAndLong, help: "Increase log verbosity; give twice to log everything.")
     var verbose: Int
 
-    /// The program's logger: one line an event, to the standard error.
+    /// Returns the program's logger, which writes one line per event to standard error.
     func logger() -> Logger {
         var logger = Logger(label: "martlet") { StreamLogHandler.standardError(label: $0) }
         logger.logLevel =

@@ -50,14 +50,14 @@ package struct MartletCommand: AsyncParsableCommand {
     /// Made by the argument parser.
     package init() {}
 
-    /// Runs the command line and exits. `martlet up` is begun before the process has a second thread.
+    /// Runs the command line and exits. `martlet up` starts before the process has a second thread.
     package static func start() -> Never {
         guard CommandLine.arguments.dropFirst().first == UpCommand.configuration.commandName else {
             AsyncMain.run { await Self.main() }
         }
         do {
-            // The settings are parsed later in any case, which spares a debug build a second or more here. The whole
-            // command is needed for its help and for mistakes.
+            // The settings are parsed later in any case, so skipping them here saves a debug build a second or more.
+            // The whole command is parsed only for its help and for errors.
             let others = (try? CommandLineSettings(Array(CommandLine.arguments.dropFirst(2))))?.others
             if let start = others.flatMap({ try? StartFlags.parse($0) }) {
                 try start.run()

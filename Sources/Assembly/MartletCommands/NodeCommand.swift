@@ -3,7 +3,7 @@ internal import Cluster
 internal import Glibc
 internal import Linux
 
-/// `martlet node`: failures to try on the nodes of `martlet up --nodes`.
+/// `martlet node`: injects failures into the nodes of `martlet up --nodes`.
 struct NodeCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "node",

@@ -1,7 +1,7 @@
 internal import ArgumentParser
 internal import Cluster
 
-/// `martlet recover`: the way back from a lost quorum.
+/// `martlet recover`: continues with this control plane alone after the store has lost its quorum.
 struct RecoverCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "recover",

@@ -1,7 +1,7 @@
 internal import ArgumentParser
 internal import Cluster
 
-/// `martlet reset`: the machine as it was before `martlet up`.
+/// `martlet reset`: returns the machine to its state before `martlet up`.
 struct ResetCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "reset",

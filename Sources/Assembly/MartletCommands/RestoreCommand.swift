@@ -2,7 +2,7 @@ internal import ArgumentParser
 internal import Cluster
 internal import Core
 
-/// `martlet restore`: a control plane from a backup, in place or on another machine.
+/// `martlet restore`: restores a control plane from a backup, in place or on another machine.
 struct RestoreCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "restore",

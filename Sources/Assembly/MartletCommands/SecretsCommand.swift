@@ -1,7 +1,7 @@
 internal import ArgumentParser
 internal import Cluster
 
-/// `martlet secrets`: the keys under which a cluster's secrets lie in its store.
+/// `martlet secrets`: manages the keys that encrypt a cluster's Secrets in its store.
 struct SecretsCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "secrets",

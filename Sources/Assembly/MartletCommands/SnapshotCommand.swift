@@ -2,7 +2,7 @@ internal import ArgumentParser
 internal import Cluster
 internal import Store
 
-/// `martlet snapshot`: a store's backups, which are etcd's.
+/// `martlet snapshot`: examines and restores snapshots of the store, which have etcd's format.
 struct SnapshotCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "snapshot",

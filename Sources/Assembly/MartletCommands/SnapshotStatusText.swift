@@ -4,7 +4,7 @@ package import Store
 package struct SnapshotStatusText: Sendable {
     private let status: SnapshotStatus
 
-    /// The texts for a status.
+    /// Formats a status.
     package init(_ status: SnapshotStatus) {
         self.status = status
     }
@@ -19,7 +19,7 @@ package struct SnapshotStatusText: Sendable {
     /// The cells, separated by commas.
     package var simple: String { self.cells.joined(separator: ", ") }
 
-    /// One object.
+    /// The status as one JSON object.
     package var json: String {
         let status = self.status
         return #"{"hash":\#(status.hash),"revision":\#(status.revision),"totalKey":\#(status.totalKeys),"#
@@ -55,7 +55,7 @@ package struct SnapshotStatusText: Sendable {
         let unit = units.first ?? "B"
         let tenths = Int(value * 10 + 0.5)
         guard tenths >= 100 else { return "\(tenths / 10).\(tenths % 10) \(unit)" }
-        // etcd's tool rounds twice, the second time to the even neighbour.
+        // etcd's tool rounds twice, the second time half to even.
         return "\(Int((Double(tenths) / 10).rounded(.toNearestOrEven))) \(unit)"
     }
 }

@@ -50,7 +50,7 @@ struct TokenCommand: AsyncParsableCommand {
             }
             let nameFlag = self.nodeName.map { " --node-name \($0)" } ?? ""
             try await self.connection.report { [record, printsCommand = self.printJoinCommand] client in
-                // A cluster that nobody can join is refused before there is a token.
+                // If nobody can join the cluster, the command fails before it creates a token.
                 _ = try await ClusterInfo(client)
                 try await client.create(record.secret)
                 let command = try await ClusterInfo.joinCommand(for: record, client)

@@ -27,7 +27,7 @@ struct UpCommand: ParsableCommand {
     func run() throws { try self.start.run() }
 }
 
-/// The flags of `martlet up` that are about one start, and are no settings.
+/// The flags of `martlet up` that apply to a single start and are not settings.
 struct StartFlags: ParsableArguments {
     @OptionGroup var logging: LoggingFlags
 

@@ -16,7 +16,7 @@ struct UpgradeCommand: AsyncParsableCommand {
         @OptionGroup var node: InstalledNode
         @OptionGroup var logging: LoggingFlags
 
-        /// Prints the plan; throws where the version skew policy or the quorum speaks against it.
+        /// Prints the plan. Throws if the version skew policy or the quorum forbids the upgrade.
         func checked(_ console: Console) async throws -> NodeUpgrade {
             let upgrade = try NodeUpgrade(self.node.options(), to: self.program, logger: self.logging.logger())
             let (rows, objections) = try await upgrade.plan()

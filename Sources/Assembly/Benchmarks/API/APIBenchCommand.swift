@@ -4,7 +4,7 @@ internal import Identity
 internal import KubernetesClient
 internal import Logging
 
-/// `martlet-bench api`: how fast an API server is and what it costs.
+/// `martlet-bench api`: measures an API server's speed and resource usage.
 struct APIBenchCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "api",

@@ -8,18 +8,18 @@ internal import Logging
 /// removed with it. Other components run beside it only where a benchmark starts them.
 final class APIBenchServer {
     private let directory: String
-    /// In the order of their starts.
+    /// The child processes, in the order in which they were started.
     private var processes: [ServerProcess] = []
 
     private init() throws {
         self.directory = try ServerProcess.makeDirectory(for: "api")
     }
 
-    /// The administrator's.
+    /// The path of the administrator's kubeconfig.
     var kubeconfig: String { "\(self.directory)/kubeconfig" }
     var pid: Int32 { self.processes.first?.pid ?? 0 }
 
-    /// Runs `body` with a server that answers; then ends all processes, and removes all that they made.
+    /// Starts a server, runs `body` once it answers, and then stops all processes and removes their files.
     static func with<Value>(
         port: Int,
         logger: Logger,
@@ -34,12 +34,12 @@ final class APIBenchServer {
         return try await body(server)
     }
 
-    /// - Returns: its PID. It holds no lease, so that it may be stopped for a while.
+    /// Starts a scheduler and returns its PID. It holds no lease, so that it may be stopped for a while.
     func startScheduler() throws -> Int32 {
         try self.run(["scheduler", "--kubeconfig", self.kubeconfig, "--leader-elect", "false"]).pid
     }
 
-    /// - Returns: the controller manager's PID. It waits a day for the heartbeats of nodes.
+    /// Starts a controller manager that waits a day for the heartbeats of nodes, and returns its PID.
     func startControllers() throws -> Int32 {
         try self.run([
             "controller-manager", "--kubeconfig", self.kubeconfig, "--root-ca-file", "\(self.directory)/pki/ca.crt",

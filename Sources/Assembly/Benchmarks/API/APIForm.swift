@@ -1,4 +1,4 @@
-/// In what form an answer is wanted.
+/// The format that a request asks its response to have.
 enum APIForm: String, Hashable, Sendable {
     case protobuf = "application/vnd.kubernetes.protobuf"
     case json = "application/json"

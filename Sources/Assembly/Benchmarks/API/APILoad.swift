@@ -2,7 +2,7 @@ internal import NIOCore
 internal import Synchronization
 internal import Transport
 
-/// Puts the load of the rows on one server.
+/// Generates the load of each benchmark row on one API server.
 struct APILoad: Sendable {
     typealias Step = @Sendable (Int) async throws -> Void
 
@@ -14,7 +14,7 @@ struct APILoad: Sendable {
     /// The number of events that watchers receive.
     let eventCount: Int
 
-    /// The requests of one client of a row that are made ready, and deleted, at most.
+    /// The maximum number of objects that a row creates and deletes, over all of its clients.
     private static let deletesMax = 20_000
 
     func prepare() async throws {
@@ -96,7 +96,7 @@ struct APILoad: Sendable {
         }
     }
 
-    /// Deletes what the creating row of as many clients has left.
+    /// Creates ConfigMaps for each client, and then measures their deletion.
     private func deletes(_ row: APIRow) async throws -> APIResult {
         let target = self.target
         let each = max(min(Self.deletesMax, 2_000 * row.clients) / row.clients, 1)
@@ -112,7 +112,7 @@ struct APILoad: Sendable {
         }
     }
 
-    /// Defines a custom resource and makes the objects that lists show, unless they are there.
+    /// Creates the CRD and the custom objects for the list rows, unless they exist.
     private func makeCustomObjects() async throws {
         let (target, json) = (self.target, APIForm.json.rawValue)
         let last = "\(APIObjects.customObjects)/c-\(APIObjects.customCount - 1)"
@@ -131,7 +131,7 @@ struct APILoad: Sendable {
         }
     }
 
-    /// Makes the pods that lists show, unless they are there.
+    /// Creates the pods for the list rows, unless they exist.
     private func makePods() async throws {
         let target = self.target
         let last = "\(APIObjects.pods)/listed-\(self.podCount - 1)"
@@ -144,7 +144,7 @@ struct APILoad: Sendable {
         try await target.send("POST", path: APIObjects.pods, body: pod)
     }
 
-    /// Does `count` things, several at a time.
+    /// Calls `body` for each number below `count`, from `clients` concurrent tasks.
     static func spread(
         over clients: Int,
         count: Int,

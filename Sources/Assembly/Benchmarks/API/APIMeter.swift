@@ -1,4 +1,4 @@
-/// Takes what a row costs, from its making on.
+/// Measures a row's elapsed time and the server's resource usage, from the meter's creation on.
 struct APIMeter {
     private let target: APITarget
     private let start = ContinuousClock.now

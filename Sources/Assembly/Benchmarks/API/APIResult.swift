@@ -1,13 +1,13 @@
 /// The measurements of one row on one server.
 struct APIResult: Sendable {
     var row: APIRow
-    /// Requests, or events where the row watches.
+    /// The number of requests, or of events in a watch row.
     var operations: Int
     var elapsed: Duration
     var latency: Samples
-    /// Nil when the server's process is not known.
+    /// The server's CPU time; nil when its process is not known.
     var processor: Duration?
-    /// The most that the server had resident during the row.
+    /// The server's peak resident memory during the row.
     var peakResidentBytes: Int
 
     var summary: String {

@@ -1,4 +1,4 @@
-/// One thing that is measured of an API server.
+/// One workload of the API server benchmark, which is one row of its results.
 struct APIRow: Hashable, Sendable {
     enum Kind: Hashable, Sendable {
         case create
@@ -10,11 +10,11 @@ struct APIRow: Hashable, Sendable {
         case list(APIForm, query: String)
         /// Reads of 100 MB.
         case listLarge
-        /// Everybody watches everything.
+        /// Every client watches all objects of a collection.
         case watchAll
-        /// Everybody watches the pods of one node.
+        /// Every client watches the pods of its own node.
         case watchOwnNode
-        /// Of one version of a group, or of all groups at once.
+        /// Discovery requests for one group version, or for all groups at once.
         case discovery(ofAll: Bool)
         /// Reads of custom objects: of one, or of all.
         case custom(isList: Bool)

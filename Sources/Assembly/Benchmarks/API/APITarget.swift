@@ -12,7 +12,7 @@ struct APITarget: Sendable {
     let meter: ProcessMeter?
     let clients: [HTTPClient]
 
-    /// Connections, each with a client of its own.
+    /// The number of connections, each with a client of its own.
     private static let connections = 50
 
     init(name: String, _ configuration: ClientConfiguration, pid: Int32?, logger: Logger) throws {

@@ -2,7 +2,7 @@ internal import NIOCore
 internal import Synchronization
 internal import Transport
 
-/// Many watchers, some changes: how fast every watcher has seen all that it is to see.
+/// Measures how fast changes reach all of many watchers.
 struct WatchFanOut: Sendable {
     let load: APILoad
 
@@ -55,7 +55,7 @@ struct WatchFanOut: Sendable {
         let target = self.load.target
         let isOwn = row.kind == .watchOwnNode
         let path = isOwn ? APIObjects.pods : APIObjects.configMaps
-        // From the newest state on, without the objects that are there.
+        // The watches start at the current resource version, so that they skip the existing objects.
         let revision = try await target.resourceVersion(path)
         let opened = Mutex<[Int: HTTPBody]>([:])
         try await APILoad.spread(over: 50, count: row.clients) { number, client in
@@ -85,7 +85,7 @@ struct WatchFanOut: Sendable {
 }
 
 extension WatchFanOut {
-    /// Counts the frames of a protobuf watch, each of which has four bytes of length before it, however they are cut.
+    /// Counts the frames of a protobuf watch, each with a four-byte length prefix, in chunks that may split them.
     struct WatchFrameCounter {
         private(set) var count = 0
         private var header = 0

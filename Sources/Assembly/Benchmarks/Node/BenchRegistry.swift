@@ -19,7 +19,7 @@ final class BenchRegistry {
         try self.process.start()
     }
 
-    /// Copies an image from an OCI layout and answers its name.
+    /// Pushes an image from an OCI layout and returns its reference.
     func push(_ layout: String, name: String) async throws -> String {
         let name = "127.0.0.1:\(Self.port)/bench/\(name):v1"
         let deadline = ContinuousClock.now + .seconds(10)
@@ -31,7 +31,7 @@ final class BenchRegistry {
                 )
                 return name
             } catch  where ContinuousClock.now < deadline {
-                // It has not begun to listen.
+                // The registry may not be listening yet.
                 try self.process.check()
                 try await Task.sleep(for: .milliseconds(100))
             }

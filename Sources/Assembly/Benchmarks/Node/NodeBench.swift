@@ -3,8 +3,8 @@ internal import KubernetesClient
 internal import Linux
 internal import Logging
 
-/// Measures this runtime and containerd in turn, pod by pod, so that whatever slows the machine slows both; then a
-/// whole node of this build. Nothing else should run: a pod's processor time is all that the machine works.
+/// Measures this runtime and containerd in turn, pod by pod, so that whatever slows the machine slows both, and then a
+/// whole node of this build. Nothing else should run: all CPU time of the machine is attributed to the pod.
 struct NodeBench {
     private static let payloadBytes = 32 << 20
 
@@ -47,7 +47,7 @@ struct NodeBench {
             try await runtime.start()
             try await runtime.importImage(image)
             results.append(NodeResult(name: runtime.program.rawValue))
-            // The first of everything is slower for reasons of its own.
+            // The first pods are slower, so they are not measured.
             for index in 0..<2 { _ = try await NodePod("warm-\(index)", runtime).live() }
         }
         for index in 0..<self.pods {
@@ -66,7 +66,7 @@ struct NodeBench {
             let layout = try await self.makeImage(in: directory + "/pull", "pull-\(index)", payload: payload)
             let name = try await registry.push(layout, name: "pull-\(index)")
             for (position, runtime) in runtimes.enumerated() {
-                // Neither shall wait for what the other, or the making of the image, has left unwritten.
+                // A pull must not wait for the dirty pages of the other runtime's pull or of the image build.
                 try Descriptor(path: directory, .directory).syncFileSystem()
                 results[position].pull.append(try await runtime.pull(name))
             }
@@ -101,7 +101,7 @@ struct NodeBench {
         try await runtime.removeAll()
     }
 
-    /// Pods through the API server of a cluster.
+    /// Starts a cluster and measures pods that are created through its API server.
     private func measureNode(_ report: @Sendable (String) -> Void) async throws {
         let cluster = try BenchCluster()
         do {

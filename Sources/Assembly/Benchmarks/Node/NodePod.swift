@@ -1,7 +1,7 @@
 internal import RPC
 internal import Wire
 
-/// A pod of one container that sleeps, at a runtime.
+/// A pod with one sleeping container, run directly through a runtime's CRI.
 struct NodePod: Sendable {
     /// The duration of each step in a pod's lifecycle.
     struct Life {
@@ -35,7 +35,7 @@ struct NodePod: Sendable {
         }
     }
 
-    /// From the sandbox to its removal.
+    /// Runs the pod's whole lifecycle, from the sandbox's creation to its removal, and times each step.
     func live() async throws -> Life {
         var (life, sandbox, container) = try await self.start()
         life.exec = try await ContinuousClock().measure {
@@ -64,7 +64,7 @@ struct NodePod: Sendable {
         return life
     }
 
-    /// Until the container runs.
+    /// Creates the sandbox and starts the container, and returns the times and their IDs.
     func start() async throws -> (Life, sandbox: String, container: String) {
         var life = Life()
         var (sandbox, container) = ("", "")

@@ -6,11 +6,11 @@ struct NodeResult {
     var exec = Samples()
     var removal = Samples()
     var pull = Samples()
-    /// All processors' time for a pod's life.
+    /// The machine's CPU time, summed over all measured pod lifecycles.
     var processor = Duration.zero
     var lives = 0
     var together: (count: Int, duration: Duration) = (0, .zero)
-    /// A shim's share of memory, with that many others.
+    /// The mean proportional memory of a shim while the pods of `together` run.
     var shimBytes = 0
     var residentBytes = 0
     var anonymousBytes = 0
@@ -26,7 +26,7 @@ struct NodeResult {
         self.lives += 1
     }
 
-    /// Prints the rows of all, and of the last how it stands to the first.
+    /// Prints each runtime's results, and the ratios of the last runtime to the first.
     static func compare(_ results: [NodeResult], _ report: (String) -> Void) {
         let rows: [(title: String, samples: KeyPath<NodeResult, Samples>)] = [
             ("RunPodSandbox", \.sandbox), ("CreateContainer and StartContainer", \.container), ("ExecSync", \.exec),

@@ -53,7 +53,7 @@ final class NodeRuntime {
 
     var pid: Int32 { self.process.pid }
 
-    /// The group that pods' groups are below.
+    /// The parent cgroup of the pods' cgroups.
     var cgroupParent: String { "/martlet-bench-\(self.program.rawValue)" }
 
     private static func bridge(_ program: Program) -> String { "mb-\(program.rawValue)" }
@@ -88,7 +88,7 @@ final class NodeRuntime {
         """
     }
 
-    /// Starts it and returns when it answers.
+    /// Starts the runtime and returns when it answers.
     func start() async throws {
         try self.process.start()
         try await self.process.wait {
@@ -96,7 +96,7 @@ final class NodeRuntime {
         }
     }
 
-    /// Takes an image from an OCI layout.
+    /// Imports an image from an OCI layout.
     func importImage(_ layout: String) async throws {
         switch self.program {
         case .martlet:
@@ -119,7 +119,7 @@ final class NodeRuntime {
         }
     }
 
-    /// The processes of its pods' shims.
+    /// Returns the PIDs of the pods' shims.
     func shims() -> [Int32] { ProcessMeter.find(["containerd-shim", self.directory]) }
 
     /// Removes all pods.
@@ -133,7 +133,7 @@ final class NodeRuntime {
         }
     }
 
-    /// Ends it and takes away all that it made outside its directory. What cannot be taken away is left.
+    /// Stops the runtime and removes, as far as possible, what it made outside its directory.
     func remove() async {
         try? await self.removeAll()
         await self.http.shutdown()

@@ -12,7 +12,7 @@ internal import Wire
     internal import SystemPackage
 #endif
 
-/// Looks at a benchmark's cluster as its users do: through its Services, each asked what it is there for.
+/// Observes a benchmark's cluster as its users do: it sends each Service a suitable request, and lists the pods.
 struct ClusterObserver {
     private static let nothing = "nothing"
 

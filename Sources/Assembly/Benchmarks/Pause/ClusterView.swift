@@ -4,7 +4,7 @@ struct ClusterView: Equatable, Sendable {
         var uid: String
         var isReady = true
         var restarts: Int32 = 0
-        /// Somebody deletes it, as evictions do.
+        /// True if the pod is being deleted, as after an eviction.
         var isEnding = false
 
         /// Describes the change to the pod; nil when it is unchanged.
@@ -16,7 +16,7 @@ struct ClusterView: Equatable, Sendable {
         }
     }
 
-    /// By namespace and name.
+    /// The Services' responses, by namespace and name.
     var answers: [String: String] = [:]
     var pods: [String: Pod] = [:]
 

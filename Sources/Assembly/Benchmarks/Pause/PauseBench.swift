@@ -3,9 +3,8 @@ internal import Core
 internal import Glibc
 internal import KubernetesClient
 
-/// A cluster of this build whose processes are all stopped for a time, as when the machine is suspended, and which gets
-/// next to no processor time for another. Its Services must answer as before, and no pod may have been restarted,
-/// evicted or replaced.
+/// Stops all processes of a cluster for a time, as when the machine is suspended, and then starves them of CPU time.
+/// The Services must then answer as before, and no pod may have been restarted, evicted or replaced.
 struct PauseBench {
     /// The time the cluster must stay in its original state to count as settled: decisions made meanwhile show by then.
     private static let steadyTime = Duration.seconds(2)
@@ -26,7 +25,7 @@ struct PauseBench {
         var time: Duration?
     }
 
-    /// Throws when something was not as before.
+    /// Runs the phases. Throws if the cluster does not return to its original state.
     func run(_ console: Console) async throws {
         let bench = self
         let (table, changes) = try await BenchCluster.run { cluster in try await bench.measure(cluster, console) }
@@ -84,13 +83,13 @@ struct PauseBench {
         ]
     }
 
-    /// Looks until all has been as before for a while.
+    /// Polls the cluster until it has been in its original state for `steadyTime`, or until `settleTime` is over.
     private static func settle(_ observer: ClusterObserver, _ before: ClusterView) async throws -> Outcome {
         let start = ContinuousClock.now
         var steadySince: ContinuousClock.Instant?
         while true {
             let begin = ContinuousClock.now
-            // Of a cluster that cannot be asked nothing is as before.
+            // If the cluster does not answer, everything counts as changed.
             let view = (try? await observer.look()) ?? ClusterView()
             let changes = view.changes(since: before)
             let isSame = changes.services.isEmpty && changes.pods.isEmpty
@@ -109,7 +108,7 @@ struct PauseBench {
     private func pause(_ cluster: BenchCluster) async throws {
         var stopped: Set<Int32> = []
         defer { for pid in stopped { kill(pid, SIGCONT) } }
-        // Those that were being made while others were stopped are found by looking again.
+        // The loop catches processes that were forked while others were being stopped.
         while true {
             let running = ProcessTree.families(of: [cluster.pid] + cluster.shims()).subtracting(stopped)
             if running.isEmpty { break }

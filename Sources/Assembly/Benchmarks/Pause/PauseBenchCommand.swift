@@ -1,8 +1,8 @@
 internal import ArgumentParser
 internal import Cluster
 
-/// `martlet-bench pause`: whether a cluster comes right by itself after its machine was suspended, and after it was
-/// starved of processor time.
+/// `martlet-bench pause`: checks that a cluster recovers by itself after its machine was suspended, and after it was
+/// starved of CPU time.
 struct PauseBenchCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "pause",

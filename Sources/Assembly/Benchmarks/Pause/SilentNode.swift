@@ -3,8 +3,8 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Wire
 
-/// Writes what a node controller writes of nodes that it has not heard of for long. One on another machine does so
-/// while this one sleeps; the cluster's own does it after a longer sleep.
+/// Marks the nodes as unknown and their pods as not ready, as the node controller does after missed heartbeats. A
+/// controller on another machine does that while this one is suspended; the cluster's own does it after a longer pause.
 struct SilentNode {
     var client: KubernetesClient
 
@@ -29,7 +29,7 @@ struct SilentNode {
         }
     }
 
-    /// Changes a status, again where the kubelet has just written it.
+    /// Updates an object's status, and retries after a conflict with the kubelet's update.
     private func write<T: TypedMessage>(
         _ type: T.Type,
         namespace: String?,

@@ -11,13 +11,13 @@ struct HollowCluster: Sendable {
     static let zoneKey = "topology.kubernetes.io/zone"
     static let hostKey = "kubernetes.io/hostname"
     static let priorityClass = "bench-high"
-    /// Requests under way at a time.
+    /// The number of concurrent requests.
     static let writers = 32
 
     let client: KubernetesClient
     let nodeCount: Int
 
-    /// Runs `body` with such a cluster on the API server of a kubeconfig, having made what is missing of it.
+    /// Creates the missing nodes and other objects on the kubeconfig's API server, and runs `body` with the cluster.
     static func with<Value>(
         nodes: Int,
         kubeconfig: String,
@@ -64,7 +64,7 @@ struct HollowCluster: Sendable {
     }
 
     func deletePods() async throws {
-        // Side by side, which one request for the collection is not.
+        // The pods are deleted concurrently, which a single request for the collection would not do.
         let names = try await self.client.list(CoreV1.Pod.self, namespace: Self.namespace).items.map(\.metadata.name)
         try await self.forEach(names.count) { number in
             let now = DeleteOptions(gracePeriodSeconds: 0)

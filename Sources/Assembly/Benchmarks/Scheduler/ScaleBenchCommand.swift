@@ -82,7 +82,7 @@ struct ScaleBenchCommand: AsyncParsableCommand {
                 pod.status.conditions += ["Initialized", "ContainersReady", "Ready"].map { type in
                     CoreV1.PodCondition { ($0.type, $0.status) = (type, "True") }
                 }
-                // One that has changed meanwhile is in the next list.
+                // After a conflict, the pod is in the next list again.
                 _ = try? await client.updateStatus(pod)
             }
             try await Task.sleep(for: .seconds(1))

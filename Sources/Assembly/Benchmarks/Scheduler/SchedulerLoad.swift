@@ -23,11 +23,11 @@ enum SchedulerLoad: String, CaseIterable, Sendable {
         }
     }
 
-    /// Makes the things that are there before the pods come.
+    /// Creates the objects that must exist before the measured pods.
     func prepare(_ cluster: HollowCluster, podCount: Int) async throws {
         switch self {
         case .preemption:
-            // Each of the measured pods needs three of a node's four to go.
+            // Each measured pod must preempt three of a node's four pods.
             try await cluster.forEach(cluster.nodeCount * 4) { number in
                 let spec = HollowCluster.podSpec(cpu: "900m", ["nodeName": .string(HollowCluster.nodeName(number / 4))])
                 try await cluster.create(
@@ -86,7 +86,7 @@ enum SchedulerLoad: String, CaseIterable, Sendable {
         return ["nodeSelectorTerms": [["matchExpressions": [expression]]]]
     }
 
-    /// A claim with its volume in one zone.
+    /// Creates a PVC that is bound to a volume in one zone.
     private static func makeBoundClaim(_ number: Int, in cluster: HollowCluster) async throws {
         let name = JSONValue.string("bench-\(number)")
         let volume: JSONValue = [

@@ -3,10 +3,10 @@ internal import KubernetesClient
 internal import Linux
 internal import Wire
 
-/// Pods come and go on a cluster, at a rate and for a time, while other programs keep the processors busy; then nothing
-/// of them may be left, and the cluster must have lived all the time.
+/// Creates and deletes pods at a fixed rate while other programs keep the CPUs busy. Afterwards nothing of the pods may
+/// be left, and the cluster must have stayed healthy throughout.
 struct SoakBench {
-    /// As many as a node takes, less a few that are on their way out.
+    /// The limit of existing pods: a node's capacity, less room for a few terminating ones.
     private static let aliveMax = 100
 
     var rate: Int
@@ -80,11 +80,11 @@ struct SoakBench {
                     + "\(SoakTraces(cluster))"
             )
         }
-        // The last ones have a minute to go.
+        // The last pods have a minute to terminate.
         let limit = ContinuousClock.now + .seconds(60)
         while pods.alive > 0, ContinuousClock.now < limit { try await Task.sleep(for: .milliseconds(100)) }
         report("\(try await applications) applications came and went")
-        // What ends with a pod may end a moment after it.
+        // A pod's resources may be released a moment after its object is gone.
         try await Task.sleep(for: .seconds(5))
         watching.cancel()
         await client.shutdown()
@@ -103,7 +103,7 @@ struct SoakBench {
     }
 
     private static func create(_ name: String, image: String, pods: SoakPods, client: KubernetesClient) {
-        // With a grace the object stays until nothing of the pod does, so that what still ends is counted, too.
+        // With a grace period the object stays until the pod is cleaned up, so that terminating pods count too.
         let pod = PodLatency.pod(name, namespace: "default", image: image, graceSeconds: 1)
         pods.created(name)
         Task {
@@ -115,7 +115,7 @@ struct SoakBench {
         }
     }
 
-    /// Deletes each pod when it runs, and takes down when it is gone.
+    /// Deletes each pod once it runs, and records when it is gone.
     private static func follow(_ pods: SoakPods, _ client: KubernetesClient, from version: String) async throws {
         var version = version
         var running: Set<String> = []

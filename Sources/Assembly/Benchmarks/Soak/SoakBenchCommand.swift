@@ -2,8 +2,8 @@ internal import ArgumentParser
 internal import Cluster
 internal import Glibc
 
-/// `martlet-bench soak`: whether a node stays as it is, and its cluster alive, under pods that come and go without end
-/// on a machine that others keep busy.
+/// `martlet-bench soak`: checks that a node leaks nothing and its cluster stays healthy while pods are continuously
+/// created and deleted on a busy machine.
 struct SoakBenchCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "soak",

@@ -7,7 +7,7 @@ internal import Wire
 /// State: `Mutex`.
 final class SoakPods: Sendable {
     private struct State {
-        /// Those that are not gone, by name.
+        /// The creation times of the existing pods, by name.
         var alive: [String: ContinuousClock.Instant] = [:]
         var starts: [Duration] = []
         var gone = 0
@@ -20,7 +20,7 @@ final class SoakPods: Sendable {
     var alive: Int { self.state.withLock { $0.alive.count } }
     /// The number of pods created and since deleted.
     var gone: Int { self.state.withLock { $0.gone } }
-    /// Those that are there, some by name.
+    /// The names of up to five existing pods.
     var names: [String] { self.state.withLock { Array($0.alive.keys.sorted().prefix(5)) } }
     /// The failures so far, if any.
     var failures: [String] { self.state.withLock { $0.failed } }
@@ -44,7 +44,7 @@ final class SoakPods: Sendable {
         }
     }
 
-    /// Takes the pod's start down.
+    /// Records the pod's startup latency.
     func started(_ name: String) {
         self.state.withLock { state in
             guard let begin = state.alive[name] else { return }

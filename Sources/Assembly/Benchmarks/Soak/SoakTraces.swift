@@ -2,7 +2,7 @@ internal import Linux
 
 /// A snapshot of the host resources held by a cluster and its pods.
 struct SoakTraces: CustomStringConvertible {
-    /// Caches fill while pods come and go; what is kept of each pod takes more than they do within an hour.
+    /// The tolerated growth of anonymous memory in bytes. Caches need less; a leak per pod exceeds it within an hour.
     private static let growthMax = 256 << 20
 
     private let shims: Int

@@ -7,12 +7,12 @@ internal import Synchronization
 internal import Transport
 internal import Wire
 
-/// Observes by what Kubernetes tells that a cluster lives: `livez` answers, nodes renew their leases, probes of
-/// containers succeed. State: `Mutex`.
+/// Monitors a cluster's health through the Kubernetes API: `livez` answers, nodes renew their leases, and container
+/// probes succeed. State: `Mutex`.
 final class VitalSigns: Sendable {
     private struct State {
         var report = VitalSignsReport()
-        /// By node.
+        /// The time of the last lease renewal, by node.
         var renewedAt: [String: Instant] = [:]
         /// Probes before the pod was ready, of which some may fail.
         var earlyProbes = VitalSignsReport.Probes()
@@ -93,7 +93,7 @@ final class VitalSigns: Sendable {
                     }
                 }
             } catch {
-                // The next watch tells of the lease as it is then.
+                // The next watch starts with the lease's current state.
                 try? await Task.sleep(for: .milliseconds(100))
             }
         }
@@ -116,7 +116,7 @@ final class VitalSigns: Sendable {
         return self.state.withLock { state in
             var report = state.report
             report.leases = state.renewedAt.count
-            // A lease that is overdue at the end was never seen to be late.
+            // A lease that is overdue at the end has no renewal that would have recorded the delay.
             for time in state.renewedAt.values where now - time > VitalSignsReport.renewalMax {
                 report.renewals.append(now - time)
             }
@@ -127,7 +127,7 @@ final class VitalSigns: Sendable {
         }
     }
 
-    /// The kubelet's own count.
+    /// Reads the probe counts from the kubelets' metrics.
     private func probes() async throws -> VitalSignsReport.Probes {
         let nodes: ObjectList<CoreV1.Node> = try await self.client.list()
         var counts = VitalSignsReport.Probes()

@@ -5,11 +5,11 @@ struct VitalSignsReport: Sendable {
     /// Kubelets renew their leases every 10 s.
     static let renewalMax = Duration.seconds(15)
 
-    /// Probes of a container that is well, by the kubelet's own count.
+    /// The kubelet's counts of a healthy container's probes.
     struct Probes: Sendable {
         var all = 0
         var failed = 0
-        /// The kubelet itself was held up, and says nothing of the container.
+        /// The probes without a result, because the kubelet itself was delayed.
         var undecided = 0
     }
 

@@ -1,8 +1,8 @@
 internal import RPC
 internal import Wire
 
-/// Kills the leader of a cluster while a client writes, and takes the time until a write succeeds that was made after
-/// that. Then looks whether everything is there that was acknowledged.
+/// Kills a cluster's leader while a client writes, and measures the time until a new write succeeds. It then checks
+/// that no acknowledged write was lost.
 struct FailoverTrial {
     let cluster: StoreCluster
 
@@ -53,7 +53,7 @@ struct FailoverTrial {
         throw BenchError(message: "the cluster has no leader")
     }
 
-    /// Returns how long no write went through, and how many writes before it did.
+    /// Kills the leader, and returns the duration of the outage and the number of acknowledged writes.
     private func killWhileWriting(
         _ leader: Int,
         clients: [GRPCClient],

@@ -1,14 +1,14 @@
 internal import RPC
 internal import Wire
 
-/// Fills a server, looks at its memory, kills it, starts it again and takes the time until it serves.
+/// Fills a server with keys, measures its memory, kills it, restarts it, and measures the time until it serves.
 struct RestartTrial {
     let cluster: StoreCluster
     let keys: Int
     let valueBytes: Int
 
     private static let workers = 16
-    /// etcd's limit on a request leaves room for so much.
+    /// The size of a transaction, which must stay below etcd's request limit.
     private static let transactionBytes = 512 << 10
     private static let transactionKeys = 128
     private static let area = "restart"

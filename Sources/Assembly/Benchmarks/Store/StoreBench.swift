@@ -3,7 +3,7 @@ struct StoreBench: Sendable {
     var duration: Duration
     var operationsMax: Int?
 
-    /// Measures rows at targets, which all stand as the rows' setup says.
+    /// Measures rows on targets, all of which must have the rows' setup.
     ///
     /// - Parameter plaintext: the last target's results before it had certificates.
     /// - Parameter report: takes one line of results at a time.

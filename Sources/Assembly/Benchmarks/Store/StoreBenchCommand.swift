@@ -56,7 +56,7 @@ struct StoreBenchCommand: AsyncParsableCommand {
             ).run(Self.report)
         }
         let target = try self.target(endpoints, logger)
-        // How the servers stand is not this program's doing, so all rows but those of clusters make sense.
+        // The setup of external servers is given, so the single-server rows apply, and those of that setup.
         let sensible = rows.filter { $0.setup == .single || $0.setup == target.setup }
         let (_, failures) = try await bench.run(
             sensible.filter { wanted.contains($0.name) },

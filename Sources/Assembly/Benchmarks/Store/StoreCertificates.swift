@@ -2,8 +2,8 @@ internal import Core
 internal import Identity
 internal import Transport
 
-/// Certificates of one authority for a server on loopback and its clients, as files for the one and in memory for the
-/// other.
+/// Certificates from one CA for a server on loopback and its clients. The server's are files, and the clients' are in
+/// memory.
 struct StoreCertificates {
     /// The server's TLS arguments, as etcd flags.
     let serverArguments: [String]

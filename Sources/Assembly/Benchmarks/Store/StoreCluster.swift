@@ -9,7 +9,7 @@ struct StoreCluster {
         for place in self.processes.indices { try await self.waitUntilReady(place, deadline) }
     }
 
-    /// Waits until one serves; the time of that.
+    /// Waits until the server at an index serves, and returns that time.
     @discardableResult
     func waitUntilReady(
         _ place: Int,

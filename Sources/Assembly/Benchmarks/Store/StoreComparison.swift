@@ -20,7 +20,7 @@ struct StoreComparison {
         if failures > 0 { throw BenchError(message: "\(failures) rows failed") }
     }
 
-    /// Returns how many failed.
+    /// Measures the rows and returns the number of failures.
     private func measureRows(_ servers: StoreServers, _ report: @Sendable (String) -> Void) async throws -> Int {
         var failures = 0
         var plaintext: [StoreResult] = []
@@ -42,7 +42,7 @@ struct StoreComparison {
         return failures
     }
 
-    /// Returns how many failed. One program after the other, so that neither is in the other's way.
+    /// Runs the trials and returns the number of failures. The programs run in turn, so as not to disturb each other.
     private func measureTrials(_ servers: StoreServers, _ report: @Sendable (String) -> Void) async throws -> Int {
         var failures = 0
         for trial in self.trials {

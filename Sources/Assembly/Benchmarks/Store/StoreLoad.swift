@@ -7,7 +7,7 @@ struct StoreLoad: Sendable {
     /// The operation that a client repeats; the argument counts up.
     typealias Step = @Sendable (Int) async throws -> Void
 
-    /// The keys and values that reads are of.
+    /// The number of keys that are stored for the read rows.
     static let listedKeys = 10_000
     static let listedBytes = 4_096
     /// The size of values that are read one by one.
@@ -21,7 +21,7 @@ struct StoreLoad: Sendable {
     /// The operation count that ends a row early; nil for no limit.
     var operationsMax: Int?
 
-    /// Stores what reads are of.
+    /// Stores the keys that the read rows need.
     func prepare() async throws {
         try await self.fill("list", StoreRequests.value(Self.listedBytes))
         try await self.fill("get", StoreRequests.value(Self.readBytes))

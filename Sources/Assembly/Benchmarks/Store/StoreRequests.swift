@@ -2,7 +2,7 @@ internal import Wire
 
 /// The requests of the benchmark, encoded before the clock starts.
 struct StoreRequests: Sendable {
-    /// Under which all keys of the benchmark lie.
+    /// The prefix of all of the benchmark's keys.
     static let prefix = "martlet-bench/"
 
     static func key(_ area: String, _ number: Int) -> [UInt8] {

@@ -4,14 +4,14 @@ struct StoreResult: Sendable {
     var operations: Int
     var elapsed: Duration
     var latency: Samples
-    /// Nil when the server's processes are not known.
+    /// The server's CPU time; nil when its processes are not known.
     var processor: Duration?
     var residentBytes: Int
     var anonymousBytes: Int
 
     var rate: Double { Double(self.operations) / self.elapsed.seconds }
 
-    /// Seconds of the server's processors for 1,000 operations.
+    /// The server's CPU seconds per 1,000 operations.
     var processorPerThousand: Double? {
         self.processor.map { $0.seconds / Double(max(self.operations, 1)) * 1_000 }
     }
@@ -30,7 +30,7 @@ struct StoreResult: Sendable {
         return parts.joined(separator: ", ")
     }
 
-    /// This result over another's: rates and costs as ratios.
+    /// Returns the ratios of this result's rate and costs to another's.
     func comparison(with other: StoreResult) -> String {
         let tail = self.latency.percentile(0.99).seconds / max(other.latency.percentile(0.99).seconds, 1e-9)
         var parts = [

@@ -1,4 +1,4 @@
-/// One thing that is measured: how many clients do what.
+/// One workload of the store benchmark: an operation and a number of clients.
 struct StoreRow: Hashable, Sendable {
     enum Kind: Hashable, Sendable {
         case put

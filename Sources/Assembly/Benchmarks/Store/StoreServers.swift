@@ -7,7 +7,7 @@ internal import Transport
 /// Starts etcds and stores of the measured program on loopback, in a directory that is removed with them.
 final class StoreServers {
     enum Program: String, CaseIterable {
-        /// Debian's.
+        /// Debian's etcd.
         case etcd
         /// `martlet store` of the measured program.
         case martlet
@@ -41,7 +41,7 @@ final class StoreServers {
         self.directory = try ServerProcess.makeDirectory(for: "store")
     }
 
-    /// Starts what a setup asks for and returns when it serves.
+    /// Starts the servers of a setup and returns when they serve.
     func start(_ program: Program, _ setup: StoreSetup) async throws -> StoreCluster {
         let count = setup == .members ? 3 : 1
         let ports = (0..<count).map { self.nextPort + 2 * $0 }
@@ -86,7 +86,7 @@ final class StoreServers {
         ]
     }
 
-    /// Ends all of them and removes all that they made.
+    /// Stops all servers and removes their files.
     func remove() throws {
         for process in self.processes { process.stop() }
         try Files.removeTree(self.directory)

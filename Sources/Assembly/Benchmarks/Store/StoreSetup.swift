@@ -2,7 +2,7 @@
 enum StoreSetup: Hashable, Sendable, CaseIterable {
     /// One server in plaintext.
     case single
-    /// One server; it and its clients show certificates.
+    /// One server with mutual TLS.
     case secure
     /// Three members in plaintext, the clients spread over them.
     case members

@@ -24,7 +24,7 @@ struct StoreTarget: Sendable {
         precondition(!endpoints.isEmpty, "a benchmark has at least one endpoint")
         self.name = name
         self.endpointCount = endpoints.count
-        // Connection by connection, so that neighbours are at different endpoints.
+        // The endpoints alternate, so that consecutive clients use different ones.
         let each = (0..<Self.connectionsPerEndpoint).flatMap { _ in endpoints }
         self.transports = try each.map { try HTTPClient(endpoint: $0, tls: tls, logger: logger) }
         self.clients = self.transports.map { GRPCClient(http: $0, messageBytesMax: 1 << 30) }

@@ -1,8 +1,8 @@
-/// Something that is done a few times rather than over and over, and how long it takes.
+/// A timed failure scenario, which runs only a few times.
 enum StoreTrial: Hashable {
-    /// The leader of three members is killed, so often; how long until writes go on.
+    /// Kills the leader of three members `rounds` times, and measures the time until writes succeed again.
     case failover(rounds: Int)
-    /// A server with so many keys is killed and started again; how long until it serves.
+    /// Kills and restarts a server that holds `keys` keys, and measures the time until it serves.
     case restart(keys: Int, valueBytes: Int)
 
     var name: String {

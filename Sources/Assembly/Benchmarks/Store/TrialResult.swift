@@ -12,7 +12,7 @@ struct TrialResult: Sendable {
         self.durations.map { "\($0.seconds, decimals: 3) s" }.joined(separator: ", ") + "; " + self.note
     }
 
-    /// This result over another's, as ratios of the medians.
+    /// Returns the ratios of this result's medians to another's.
     func comparison(with other: TrialResult) -> String {
         let time = "time x\(self.median.seconds / max(other.median.seconds, 1e-9), decimals: 2)"
         guard self.anonymousBytes > 0, other.anonymousBytes > 0 else { return time }

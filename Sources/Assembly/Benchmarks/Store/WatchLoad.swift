@@ -39,7 +39,7 @@ struct WatchLoad: Sendable {
         return result
     }
 
-    /// One write, and every watcher's answer to it.
+    /// Writes once, and returns the time that the event took to reach each watcher.
     private static func round(
         _ readers: [RPCReader<[UInt8]>],
         clock: ContinuousClock,

@@ -2,7 +2,7 @@ internal import APIServer
 internal import ArgumentParser
 internal import Cluster
 
-/// By whose word users are known, and how the server itself speaks for users to others: the flags of kube-apiserver.
+/// kube-apiserver's flags for front proxy authentication, and for proxying requests to aggregated API servers.
 struct AggregationFlags: ParsableArguments {
     @Option(help: "CA bundle for verifying the front proxy, which identifies users in headers.")
     var requestheaderClientCaFile: String?

@@ -12,7 +12,7 @@ struct CloudControllerManagerCommand: AsyncParsableCommand {
         discussion: "The provider is another process, which serves gRPC on a unix socket: see `martlet cloud-provider`."
     )
 
-    /// The controllers' former names, which Kubernetes still takes.
+    /// The controllers' former names, which Kubernetes still accepts.
     private static let aliases = [
         "cloud-node": CloudNodeController.name, "cloud-node-lifecycle": CloudNodeLifecycleController.name,
         "route": NodeRouteController.name, "service": ServiceLoadBalancerController.name,

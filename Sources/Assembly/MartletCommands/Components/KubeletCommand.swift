@@ -30,7 +30,7 @@ struct KubeletCommand: AsyncParsableCommand {
         try await Self.make(file.arguments + flags).serve(logger)
     }
 
-    /// The command with these flags; of one that is given twice, the last counts.
+    /// Parses the flags. If one is given twice, the last value counts.
     static func make(_ flags: [String]) throws -> KubeletCommand { try Self.parse(flags) }
 
     private func serve(_ logger: Logger) async throws {

@@ -4,7 +4,7 @@ internal import Core
 internal import Store
 internal import Transport
 
-/// etcd's flags for members and their peers. Without any of them the store is a sole member that listens to nobody.
+/// etcd's flags for members and their peers. Without any of them, the store is a single member with no peer listener.
 struct StoreClusterFlags: ParsableArguments {
     @Option(help: "Listen URLs for peers, separated by commas.")
     var listenPeerUrls: String?
@@ -36,7 +36,7 @@ struct StoreClusterFlags: ParsableArguments {
         return try Self.list(self.listenPeerUrls ?? Self.defaultURL).map { try HTTPURL(flag: $0) }
     }
 
-    /// The certificate that peers see.
+    /// Returns the TLS configuration of the peer listener; nil unless it is needed.
     func serverTLS(isNeeded: Bool, _ files: CertificateFiles) throws -> TLSServerConfiguration? {
         guard isNeeded else { return nil }
         return TLSServerConfiguration(
@@ -46,7 +46,7 @@ struct StoreClusterFlags: ParsableArguments {
         )
     }
 
-    /// The cluster; nil for a sole member.
+    /// Returns the cluster's configuration; nil for a single member.
     func configuration(
         name: String,
         clientURLs: [String],

@@ -5,7 +5,7 @@ internal import Identity
 internal import Store
 internal import Transport
 
-/// `martlet store`: an etcd, alone or one member of several.
+/// `martlet store`: an etcd-compatible server, alone or as a member of a cluster.
 struct StoreCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "store",
