@@ -52,7 +52,7 @@ final class NodeRuntime {
 
     var pid: Int32 { self.process.pid }
 
-    /// The group that pods' groups are below.
+    /// The parent cgroup of the pods' cgroups.
     var cgroupParent: String { "/martlet-bench-\(self.program.rawValue)" }
 
     private static func bridge(_ program: Program) -> String { "mb-\(program.rawValue)" }
@@ -87,7 +87,7 @@ final class NodeRuntime {
         """
     }
 
-    /// Starts it and returns when it answers.
+    /// Starts the runtime and returns when it answers.
     func start() async throws {
         try self.process.start()
         try await self.process.wait {
@@ -95,7 +95,7 @@ final class NodeRuntime {
         }
     }
 
-    /// Takes an image from an OCI layout.
+    /// Imports an image from an OCI layout.
     func importImage(_ layout: String) async throws {
         switch self.program {
         case .martlet:
@@ -118,7 +118,7 @@ final class NodeRuntime {
         }
     }
 
-    /// The processes of its pods' shims.
+    /// Returns the PIDs of the pods' shims.
     func shims() -> [Int32] { ProcessMeter.find(["containerd-shim", self.directory]) }
 
     /// Removes all pods.
@@ -132,7 +132,7 @@ final class NodeRuntime {
         }
     }
 
-    /// Ends it and takes away all that it made outside its directory. What cannot be taken away is left.
+    /// Stops the runtime and removes, as far as possible, what it made outside its directory.
     func remove() async {
         try? await self.removeAll()
         await self.http.shutdown()
