@@ -1,25 +1,26 @@
 internal import ControllerRuntime
 internal import KubernetesClient
 
-/// An optional part of a cluster that Martlet brings itself, where other distributions install a chart or a manifest.
+/// An optional part of a cluster that is built into Martlet, where other distributions install a chart or a manifest.
 ///
-/// A value holds the add-on's checked settings. It is asked for its parts even while it is switched off, since it may
-/// have to remove what it made before.
+/// A value holds the add-on's validated settings. Its methods are called even while it is disabled, since it may have
+/// to remove what it created earlier.
 protocol AddOn: Hashable, Sendable {
-    /// One pass that makes the missing objects and corrects the changed ones.
+    /// One reconciliation pass, which creates the missing objects and corrects the changed ones.
     typealias Keeper = @Sendable () async throws -> Void
 
-    /// Its keys in the configuration file.
+    /// The add-on's keys in the configuration file.
     static var settings: [Setting] { get }
 
-    /// The flags that lead to this value, by name. A flag that is not to be recorded has nil.
+    /// The flags that produce this value, by name. The value is nil for a flag that should not be recorded.
     var flags: [String: String?] { get }
 
-    /// Makes the objects that are the user's to replace, once at each start of a control plane.
+    /// Creates the objects that the user may replace. It is called once at each start of a control plane.
     func install(on controlPlane: ControlPlaneNode) async throws
 
-    /// Returns the pass over its API objects, which the leading control plane runs again and again; nil for none.
-    /// - Parameter informers: those for the pass to read from; nil if it is to ask the API server.
+    /// Returns the pass that reconciles the add-on's API objects, which the leading control plane runs periodically;
+    /// nil if there is none.
+    /// - Parameter informers: the informers that the pass reads from; nil if it must query the API server.
     func keeper(on controlPlane: ControlPlaneNode, informers: SharedInformers?) throws -> Keeper?
 
     /// Returns the controllers that it adds to the controller manager.
@@ -31,7 +32,7 @@ protocol AddOn: Hashable, Sendable {
     /// Returns the components that it runs on every node.
     func components(on node: NodeComponents) async throws -> [NodeComponents.Component]
 
-    /// Ends whatever of it outlives a node's processes. It does nothing where there is nothing.
+    /// Removes the parts of the add-on that outlive a node's processes, if there are any.
     func removeFromHost(_ options: ClusterOptions) async throws
 }
 

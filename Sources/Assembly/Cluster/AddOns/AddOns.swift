@@ -1,6 +1,6 @@
 internal import ArgumentParser
 
-/// The built-in add-ons with their settings. A new one conforms to `AddOn`, and has a line in each list here.
+/// The built-in add-ons with their settings. To add one, conform it to `AddOn` and add it to each list in this type.
 struct AddOns: Hashable, Sendable {
     /// The flags of all add-ons.
     struct Flags: ParsableArguments {

@@ -47,14 +47,14 @@ struct BalancerAddOn: AddOn {
 
     /// False if Services of type LoadBalancer are left to other controllers.
     var isEnabled = true
-    /// The addresses of load balancers; nil for the nodes' own.
+    /// The pool of addresses for load balancers; nil to use the nodes' own addresses.
     var pool: AddressPool?
 
     var flags: [String: String?] {
         ["--load-balancers": self.isEnabled ? nil : "false", "--load-balancer-pool": self.pool?.description]
     }
 
-    /// Without a supply, the controller takes back the addresses that it gave out before.
+    /// Returns the controller even if the add-on is disabled, so that it takes back the addresses that it assigned.
     func controllers(_ options: ClusterOptions) -> [any Controller] {
         [BalancerAddressController(self.supply(options))]
     }

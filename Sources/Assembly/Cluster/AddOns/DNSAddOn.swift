@@ -43,7 +43,7 @@ struct DNSAddOn: AddOn {
         guard let domain = DNSName(node.options.domain) else {
             throw BootstrapError(.badOption, "\(node.options.domain) is not a domain name")
         }
-        // Its Service is single-stack, and an address of the other family may be gone tomorrow.
+        // The DNS Service is single-stack, and the node may lose its address of the other family at any time.
         var configuration = DNSConfiguration(
             addresses: Array(node.options.nodeAddresses.prefix(1)),
             port: self.port,

@@ -5,7 +5,7 @@ internal import Wire
 
 /// The Service `kube-dns` and its EndpointSlice, which lead to the DNS server in the node's process.
 struct DNSObjects: Sendable {
-    /// Informers of the objects: one that is right in its cache costs the API server no request.
+    /// The informers for these objects. An object that is correct in the cache needs no request to the API server.
     struct Caches: Sendable {
         let service: Informer<CoreV1.Service>
         let slice: Informer<DiscoveryV1.EndpointSlice>
@@ -18,11 +18,11 @@ struct DNSObjects: Sendable {
 
     let options: ClusterOptions
 
-    /// Makes what is missing, and corrects what was changed.
+    /// Creates the Service and the EndpointSlice if they are missing, and corrects them if they were changed.
     func keep(_ client: KubernetesClient, caches: Caches?) async throws {
         let (service, slice) = (self.service, self.slice)
         let kept = try await DefaultObjects.keep(service, client, cache: caches?.service) { found in
-            // With a selector it has been given other endpoints.
+            // A selector means that somebody has pointed the Service at other endpoints.
             guard found.spec.selector.isEmpty else { return found }
             guard found.spec.clusterIP == service.spec.clusterIP else { return nil }
             guard !Self.areSame(found.spec.ports, service.spec.ports) else { return found }
@@ -64,7 +64,7 @@ struct DNSObjects: Sendable {
         return service
     }
 
-    /// The service has no selector: this process is its only endpoint.
+    /// The EndpointSlice of the Service, which has no selector. This node's DNS server is its only endpoint.
     var slice: DiscoveryV1.EndpointSlice {
         DiscoveryV1.EndpointSlice {
             $0.metadata.namespace = "kube-system"

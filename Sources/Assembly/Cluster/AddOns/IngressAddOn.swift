@@ -38,7 +38,8 @@ struct IngressAddOn: AddOn {
             )
         }
 
-        /// Refuses labels that a node may put on itself: with one of those, any node could help itself to the keys.
+        /// Parses the node selector. Refuses labels that a node may set on itself, because any node could then obtain
+        /// the TLS keys.
         private func nodes() throws -> LabelSelector {
             let selector: LabelSelector
             do {
@@ -136,7 +137,8 @@ struct IngressAddOn: AddOn {
 
     private static func cgroupName(_ options: ClusterOptions) -> String { options.cgroupName + "-ingress" }
 
-    /// The ports of Ingresses. No Gateway gets SSH's, the cluster's own or a NodePort, even while they are free.
+    /// Returns the ports for Ingresses. The ports of SSH and of the cluster, and the NodePort range, are reserved: no
+    /// Gateway may use them, even while they are free.
     private func ports(_ options: ClusterOptions) -> IngressPorts {
         var ports = IngressPorts()
         (ports.http, ports.https, ports.nodes) = (self.httpPort, self.httpsPort, self.nodes)

@@ -5,7 +5,7 @@ internal import Wire
 
 /// The objects of the ingress controller: its IngressClass, its own roles, and those of the nodes.
 enum IngressObjects {
-    /// Informers of the objects: one that is right in its cache costs the API server no request.
+    /// The informers for these objects. An object that is correct in the cache needs no request to the API server.
     struct Caches: Sendable {
         let classes: Informer<NetworkingV1.IngressClass>
         let clusterRole: Informer<RBACV1.ClusterRole>
@@ -31,11 +31,11 @@ enum IngressObjects {
     private static let controllerRole = "martlet:ingress-controller"
     private static let candidateRole = "martlet:ingress-candidate"
 
-    /// Makes what is missing, and corrects the rights.
+    /// Creates the missing objects, and corrects the roles and bindings.
     /// - Parameter selector: chooses the nodes that may read the routing table, and that therefore serve it.
     static func keep(_ client: KubernetesClient, nodes selector: LabelSelector, caches: Caches?) async throws {
         let controller = RBACV1.Subject(kind: "User", name: ClusterCertificate.ingressControllerName)
-        // The proxy of a control plane has this name. Its machine holds all Secrets anyway.
+        // A control plane's proxy runs as this user. Its machine holds all Secrets anyway.
         let controlPlanes = RBACV1.Subject(kind: "User", name: "system:kube-proxy")
         let allNodes = RBACV1.Subject(kind: "Group", name: "system:nodes")
         var serving = [allNodes]
@@ -109,7 +109,7 @@ enum IngressObjects {
         }
     }
 
-    /// A class that has its name is left as it is; and it is the default only where there is no other.
+    /// Creates the IngressClass unless one with its name exists. It becomes the default only if no other class is.
     private static func keepClass(_ client: KubernetesClient, cache: Informer<NetworkingV1.IngressClass>?) async throws
     {
         guard cache?.get(ObjectKey(name: Self.className)) == nil else { return }

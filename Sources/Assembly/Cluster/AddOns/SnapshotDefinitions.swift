@@ -4,14 +4,14 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Wire
 
-/// The CustomResourceDefinitions of `snapshot.storage.k8s.io/v1`, and a VolumeSnapshotClass of the local driver
-/// (`--volume-snapshots`). They have the fields of the external-snapshotter's, which may take their place.
+/// The CRDs of `snapshot.storage.k8s.io/v1`, and a VolumeSnapshotClass for the local driver (`--volume-snapshots`). The
+/// CRDs have the same fields as those of external-snapshotter, which may replace them.
 enum SnapshotDefinitions {
     private static let group = "snapshot.storage.k8s.io"
     private static let pause = Duration.milliseconds(20)
     private static let attemptsMax = 1500
 
-    /// Makes what is missing, and changes nothing that is there.
+    /// Creates the missing objects, and leaves existing ones unchanged.
     static func install(_ client: KubernetesClient, clock: any WallClock) async throws {
         for definition in try Self.definitions() {
             do {
@@ -54,7 +54,7 @@ enum SnapshotDefinitions {
             definition.spec = try .init(json: YAMLReader.value(Array(spec.utf8)).encoded)
             definition.spec.group = Self.group
             definition.metadata.name = "\(definition.spec.names.plural).\(Self.group)"
-            // Groups below k8s.io have to name the review of their API.
+            // A CRD in a group under k8s.io must link to its API review.
             definition.metadata.annotations = [
                 "api-approved.kubernetes.io": "https://github.com/kubernetes-csi/external-snapshotter/pull/814"
             ]
@@ -67,7 +67,7 @@ enum SnapshotDefinitions {
     private static let policy = "{type: string, enum: [Delete, Retain]}"
     private static let age = "{name: Age, type: date, jsonPath: .metadata.creationTimestamp}"
 
-    /// The schema of a source that is one of two names, for good.
+    /// Returns the schema of an immutable `source` in which exactly one of two fields is set.
     private static func source(_ first: String, or second: String) -> String {
         """
         {type: object, properties: {\(first): {type: string}, \(second): {type: string}}, \

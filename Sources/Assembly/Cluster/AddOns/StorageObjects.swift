@@ -3,9 +3,9 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Wire
 
-/// The objects of storage on demand: the local driver's CSIDriver, its StorageClass, and its controllers' role.
+/// The objects for dynamic provisioning: the local driver's CSIDriver and StorageClass, and its controllers' role.
 enum StorageObjects {
-    /// Informers of the objects: one that is right in its cache costs the API server no request.
+    /// The informers for these objects. An object that is correct in the cache needs no request to the API server.
     struct Caches: Sendable {
         let drivers: Informer<StorageV1.CSIDriver>
         let classes: Informer<StorageV1.StorageClass>
@@ -20,11 +20,11 @@ enum StorageObjects {
         }
     }
 
-    /// As kind and minikube call theirs, and so do many manifests.
+    /// The name of the StorageClass. kind and minikube use the same name, and many manifests refer to it.
     private static let className = "standard"
     private static let roleName = "martlet:" + LocalVolumeControllers.account
 
-    /// Makes what is missing, and corrects what the driver cannot work with.
+    /// Creates the missing objects, and reverts changes that would keep the driver from working.
     static func keep(_ client: KubernetesClient, caches: Caches?) async throws {
         let role = RBACV1.ClusterRole {
             $0.metadata.name = Self.roleName
@@ -51,8 +51,8 @@ enum StorageObjects {
         if let missing = Self.missingClass(among: classes) { try await client.create(missing) }
     }
 
-    /// The class to make. One that has its name is left as it is, whoever made or changed it; and it is the default
-    /// only where there is no other.
+    /// Returns the StorageClass to create; nil if one with its name exists, whoever created or changed it. The new
+    /// class is the default only if no other class is.
     static func missingClass(among classes: [StorageV1.StorageClass]) -> StorageV1.StorageClass? {
         guard !classes.contains(where: { $0.metadata.name == Self.className }) else { return nil }
         return StorageV1.StorageClass {

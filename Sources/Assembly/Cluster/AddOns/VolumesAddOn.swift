@@ -4,7 +4,7 @@ internal import Controllers
 internal import KubernetesClient
 internal import LocalVolumes
 
-/// Storage on demand: PVCs get directories on their nodes from a CSI driver in each node's process.
+/// Dynamic provisioning: a CSI driver in each node's process backs PVCs with directories on that node.
 struct VolumesAddOn: AddOn {
     /// The flags of local volumes.
     struct Flags: ParsableArguments {

@@ -24,14 +24,15 @@ enum AgeFile {
         return try Descriptor(path: path, .readOnly).read(upTo: start.count) == start
     }
 
-    /// Encrypts what it is given into a file. Blocking.
+    /// Encrypts a stream of bytes into a file. Its methods block.
     final class Writer {
         private let file: Descriptor
         private var payload: Payload
         private var pending: [UInt8] = []
 
         /// Writes the header.
-        /// - Parameter workFactor: scrypt's. The default (32 MiB) is below age's, as a passphrase here is a random key.
+        /// - Parameter workFactor: the scrypt work factor. The default (32 MiB) is lower than age's, because the
+        ///   passphrase is a random key.
         init(_ file: Descriptor, passphrase: String, workFactor: Int = 15) throws {
             let (fileKey, salt, nonce) = (SymmetricKey(size: .bits128), AgeFile.random(), AgeFile.random())
             let key = try AgeFile.wrappingKey(passphrase, salt: salt, workFactor: workFactor)
@@ -66,12 +67,12 @@ enum AgeFile {
         }
     }
 
-    /// Decrypts a file. Blocking.
+    /// Decrypts a file. Its methods block.
     final class Reader {
         private let file: Descriptor
         private var payload: Payload
         private var plain: ArraySlice<UInt8> = []
-        /// The next sealed chunk. Reading one ahead tells which is the last; nil after that.
+        /// The next encrypted chunk; nil after the last one. Reading one chunk ahead reveals which chunk is the last.
         private var ahead: [UInt8]?
 
         /// Reads and authenticates the header.
@@ -121,7 +122,8 @@ enum AgeFile {
         }
     }
 
-    /// The key of a file's chunks, and their position: each nonce is a counter of 11 bytes and a flag for the last.
+    /// The key for a file's chunks, and the chunk counter. Each nonce is the counter in 11 bytes, followed by a byte
+    /// that marks the last chunk.
     private struct Payload {
         let key: SymmetricKey
         private var count: UInt64 = 0
@@ -138,7 +140,7 @@ enum AgeFile {
         }
     }
 
-    /// The nonce under which the file key is sealed. Its key is used once only.
+    /// The nonce that encrypts the file key. It can be constant because the wrapping key is used only once.
     private static let zeros = [UInt8](repeating: 0, count: 12)
 
     private static func random() -> [UInt8] { SymmetricKey(size: .bits128).withUnsafeBytes { Array($0) } }

@@ -5,7 +5,7 @@ internal import Identity
 internal import Linux
 internal import Store
 
-/// A backup: a tar archive of all that a cluster cannot make anew, for root's eyes only. It may be an `AgeFile`.
+/// A backup: a tar archive, readable only by root, of all that a cluster cannot recreate. It may be an `AgeFile`.
 ///
 ///     node-flags     the control plane's flags
 ///     pki/…          the `SharedKeys`
@@ -16,19 +16,19 @@ internal import Store
 struct BackupArchive {
     static let (flagsName, sumsName, snapshotName) = ("node-flags", "SHA256SUMS", "store.db")
     static let (volumeListName, partPrefix) = ("volume-names", "volumes/")
-    /// The limit of a file that is read into memory. The sums of 10 TiB of volumes stay below it.
+    /// The maximum size of a file that is read into memory. The checksums of 10 TiB of volumes stay below it.
     private static let textBytesMax = 256 << 20
 
     let flags: [String: String]
     let keys: SharedKeys
     /// The store's revision.
     let revision: Int64
-    /// The volumes and snapshots in it.
+    /// The names of the volumes and snapshots in the archive.
     let volumes: [String]
     private let path: String
     private let key: BackupKey?
 
-    /// Reads an archive and verifies every byte of its files; throws what is wrong with it.
+    /// Reads an archive and verifies every byte of its files. Throws an error that says what is wrong with it.
     init(path: String, key: BackupKey?, unpackingSnapshotTo snapshot: String) throws {
         guard Files.kind(of: "\(path)/.") != .directory else {
             throw BootstrapError(.badOption, "\(path) is a directory: name one of the backups in it")
@@ -58,14 +58,14 @@ struct BackupArchive {
             || AgeFile.isEncrypted(path)
     }
 
-    /// Writes some of `volumes` below a directory.
+    /// Extracts the given items of `volumes` into a directory.
     func unpack(volumes items: [String], in directory: String) throws {
         try VolumeTar.unpack(items, in: directory) { pipe in
             _ = try Self.read(self.path, key: self.key, snapshot: nil, volumes: pipe)
         }
     }
 
-    /// The text of `SHA256SUMS` for digests by name.
+    /// Returns the text of `SHA256SUMS` for digests that are keyed by file name.
     static func sums(_ digests: [String: SHA256.Digest]) -> String {
         digests.sorted { $0.key < $1.key }.map { "\(Hexadecimal.encode($0.value))  \($0.key)\n" }.joined()
     }
@@ -130,7 +130,7 @@ struct BackupArchive {
         }
     }
 
-    /// Names the archive in the errors that are about its content.
+    /// Runs `body`, and adds the archive's path to errors about its content.
     private static func explaining<Value>(_ path: String, _ body: () throws -> Value) throws -> Value {
         do {
             return try body()

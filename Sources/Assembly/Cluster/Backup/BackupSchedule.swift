@@ -3,9 +3,9 @@ internal import Core
 internal import Linux
 internal import Logging
 
-/// Backups at an interval into a directory, of which the newest stay.
+/// A schedule that writes backups into a directory at an interval, and keeps only the newest ones.
 struct BackupSchedule: Hashable, Sendable {
-    /// The flags of a control plane that ask for it.
+    /// The flags that configure a control plane's scheduled backups.
     struct Flags: ParsableArguments {
         @Option(help: "Directory for scheduled backups of this control plane; by default none are made.")
         var backupDir: String?
@@ -40,9 +40,9 @@ struct BackupSchedule: Hashable, Sendable {
         }
     }
 
-    /// The start of the lines of `martlet backup` that belong in the log.
+    /// The prefix of those output lines of `martlet backup` that are copied to the log.
     static let warningPrefix = "Warning: "
-    /// The least time that `command` has for a backup; it has the interval if that is longer.
+    /// The minimum timeout of `command`. The timeout is the backup interval if that is longer.
     private static let commandSecondsMin: Int64 = 3600
 
     let directory: String
@@ -54,7 +54,7 @@ struct BackupSchedule: Hashable, Sendable {
     /// The shell command that each backup is handed to.
     var command: String?
 
-    /// Says so if the key cannot be used. That does not stop a start, since the cluster can run without backups.
+    /// Prints a warning if the key cannot be used. The node still starts, since the cluster can run without backups.
     func warnOfUnusableKey(on console: Console) {
         do {
             _ = try self.keyFile.map(BackupKey.init)
@@ -69,7 +69,7 @@ struct BackupSchedule: Hashable, Sendable {
         "martlet-\(node)-\(now.secondsSinceEpoch).tar\(isEncrypted ? ".age" : "")"
     }
 
-    /// A node's backups among the names of files, the oldest first.
+    /// Picks a node's backups out of a list of file names, and returns them oldest first.
     static func backups(among names: [String], node: String) -> [(seconds: Int64, name: String)] {
         let prefix = "martlet-\(node)-"
         return names.filter { $0.hasPrefix(prefix) }.compactMap { name -> (seconds: Int64, name: String)? in
@@ -91,7 +91,7 @@ struct BackupSchedule: Hashable, Sendable {
             do {
                 try await self.handOverNewest(node: options.nodeName, clock: clock)
             } catch  where !Task.isCancelled {
-                // The name of the program that limits its time would read like the cause.
+                // With its prefix, an error reported by timeout(1) would read as if the command had timed out.
                 let cause = "\(error)".trimmingPrefix("timeout: ")
                 logger.error("--backup-command failed", metadata: [LogKey.error: "\(cause)"])
             }
@@ -101,13 +101,13 @@ struct BackupSchedule: Hashable, Sendable {
     private func makeIfDue(_ options: ClusterOptions, now: Instant, logger: Logger) async throws {
         try Files.makeDirectories(self.directory, mode: 0o700)
         let backups = Self.backups(among: try Files.names(in: self.directory), node: options.nodeName)
-        // One from a clock that was ahead holds up none.
+        // A backup dated in the future, by a clock that was ahead, must not delay the next one.
         let recent = (now.secondsSinceEpoch - self.intervalSeconds + 1)...now.secondsSinceEpoch
         guard !backups.contains(where: { recent.contains($0.seconds) }) else { return }
         var arguments = ["backup", self.directory, "--data-dir", options.dataDirectory]
         if self.includesVolumes { arguments.append("--volumes") }
         if let keyFile { arguments += ["--key-file", keyFile] }
-        // In a process of its own, whose blocking writes and whose memory are not the API server's.
+        // A separate process keeps the backup's blocking writes and memory use out of the API server.
         let output = try await Program(path: Program.ownPath).output(arguments)
         for line in output.split(separator: "\n") where line.hasPrefix(Self.warningPrefix) {
             logger.warning("scheduled backup needs attention", metadata: ["reason": "\(line)"])

@@ -7,9 +7,9 @@ internal import Store
 
 /// Makes a `BackupArchive` of a running control plane.
 struct BackupWriter {
-    /// The size of a part of the volumes, which is held in memory.
+    /// The size of one part of the volumes' archive. Each part is held in memory.
     private static let partBytes = 4 << 20
-    /// The start of the name of an unfinished archive, whose writer holds its lock. Its snapshot has `.db` added.
+    /// The name prefix of an unfinished archive, which its writer keeps locked. The snapshot's name adds `.db`.
     private static let partialPrefix = ".martlet-partial-"
 
     let options: ClusterOptions
@@ -21,14 +21,14 @@ struct BackupWriter {
 
     private var layout: ClusterLayout { ClusterLayout(self.options) }
 
-    /// Writes the archive. The file comes to be as a whole, after it was read back, or not at all.
+    /// Writes the archive atomically: the file appears only after it has been read back and verified.
     /// - Returns: the archive, and warnings about its volumes.
     func write(to path: String) async throws -> (archive: BackupArchive, warnings: [String]) {
         let directory = Files.parent(path)
         self.removeLeftovers(in: directory)
         let name = "\(Self.partialPrefix)\(String(UInt32.random(in: 0 ... .max), radix: 36))"
         let partial = "\(directory)/\(name)"
-        // Nothing that is not encrypted may lie where encrypted backups go, even for a moment.
+        // Unencrypted data must never be written to the directory for encrypted backups, even briefly.
         let snapshot = self.key == nil ? "\(partial).db" : "\(self.layout.store)\(name).db"
         let output = try Descriptor(path: partial, [.writeOnly, .create, .exclusive])
         try output.lockWaiting()
@@ -47,7 +47,7 @@ struct BackupWriter {
         return (archive, warnings)
     }
 
-    /// Removes the files of backups that were interrupted. A failure to do so is no reason to make no backup.
+    /// Removes the files of interrupted backups. Errors are ignored, so that they do not prevent a new backup.
     private func removeLeftovers(in directory: String) {
         for name in (try? Files.names(in: directory)) ?? []
         where name.hasPrefix(Self.partialPrefix) && !name.hasSuffix(".db") {
@@ -59,7 +59,8 @@ struct BackupWriter {
         }
     }
 
-    /// Keys and volumes are read after the snapshot, so that none is missing which the snapshot refers to.
+    /// Writes the tar archive, and returns warnings about the volumes. Keys and volumes are read after the snapshot was
+    /// taken, so that all those that the snapshot refers to are included.
     private func pack(snapshot: String, to output: Descriptor) throws -> [String] {
         let encrypted = try self.key.map { try AgeFile.Writer(output, passphrase: $0.passphrase) }
         let tar = try TarWriter { try encrypted?.write($0) ?? output.writeAll($0) }
@@ -87,7 +88,7 @@ struct BackupWriter {
         if !volumes.isEmpty {
             try add(BackupArchive.volumeListName, Array(volumes.map { $0 + "\n" }.joined().utf8))
             warnings = try VolumeTar.pack(volumes, in: self.layout.volumes) { pipe in
-                // Numbers of one length sort as the parts follow each other.
+                // All numbers have the same number of digits, so that the parts' names sort in order.
                 var number = 100_000_000
                 while case let bytes = try pipe.read(upTo: Self.partBytes), !bytes.isEmpty {
                     try add("\(BackupArchive.partPrefix)\(number)", bytes)

@@ -37,7 +37,7 @@ package struct ManualBackup {
             isEncrypted: key != nil
         )
         let path = Files.kind(of: "\(self.path)/.") == .directory ? "\(self.path)/\(name)" : self.path
-        // It is renamed into place, which would replace a device such as /dev/stdout.
+        // The archive is renamed into place, which would replace a device such as /dev/stdout.
         guard !self.path.isEmpty, [nil, .file].contains(Files.kind(of: path)) else {
             throw BootstrapError(.badOption, "\"\(self.path)\" is neither a regular file nor a directory")
         }

@@ -5,7 +5,8 @@ internal import Linux
 internal import LocalVolumes
 package import Logging
 
-/// The start of a control plane from a backup (`martlet restore`). It decides and asks; `Restoration` writes.
+/// The start of a control plane from a backup (`martlet restore`). This type plans the restore and asks for
+/// confirmation, and `Restoration` writes the files.
 package struct NodeRestore {
     private let path: String
     private let keyFile: String?
@@ -69,10 +70,10 @@ package struct NodeRestore {
         try await Self.report(plan, options, console: console, logger: logger)
     }
 
-    /// The machine's options before it knows the backup's.
+    /// Returns this machine's options, before those of the backup are merged in.
     private static func ownOptions(_ configuration: inout ClusterConfiguration) throws -> ClusterOptions {
         configuration.forgetLostAddress()
-        // The role that allows all settings; the backup has the real one. A cluster of --nodes is refused later.
+        // This role allows all settings, and the backup supplies the real one. A cluster of --nodes is refused later.
         configuration.flags["--role"] = configuration.flags["--nodes"] == nil ? NodeRole.controlPlane.rawValue : nil
         let own = try configuration.options()
         guard let external = own.externalStore else { return own }
@@ -85,7 +86,8 @@ package struct NodeRestore {
         throw configuration.explaining(error)
     }
 
-    /// The options of the node on this machine. Without one, the machine is checked and its directories are claimed.
+    /// Returns the options of the node on this machine. If there is none, runs the preflight checks, claims the
+    /// directories and returns nil.
     private func installedNode(_ own: ClusterOptions) async throws -> ClusterOptions? {
         let layout = ClusterLayout(own)
         let installed = try? InstalledNode.options(in: own.dataDirectory)
@@ -153,7 +155,8 @@ package struct NodeRestore {
         return lines
     }
 
-    /// Throws while other control planes go on with the cluster, which would then exist twice.
+    /// Asks for confirmation. Throws if other control planes still have a quorum, as the cluster would then exist
+    /// twice.
     private func confirmReplacing(_ installed: ClusterOptions, console: Console, logger: Logger) async throws {
         if let membership = try? StoreMembership(installed, logger: logger), !membership.others.isEmpty {
             let names = membership.others.map(\.name).sorted().joined(separator: ", ")
@@ -199,21 +202,21 @@ package struct NodeRestore {
         )
     }
 
-    /// The flags to save: this machine's, and over them those that all of the backup's control planes had.
+    /// Returns the flags to save: this machine's, overridden by those that the backup's control planes shared.
     private static func flags(
         _ configuration: ClusterConfiguration,
         own: ClusterOptions,
         backup: [String: String]
     ) throws -> [String: String] {
         let former = try ClusterOptions(flags: backup.filter { !$0.key.hasPrefix("--etcd-") })
-        // Without the selector, every node could read the TLS keys again.
+        // The ingress node selector is kept, because without it every node could read the TLS keys again.
         var flags = own.flags.filter { flag, _ in
             !Setting.scope(of: flag).isShared || configuration.isAsked(flag) || flag == "--ingress-node-selector"
         }
         let shared = former.controlPlaneFlags.merging(
             backup.filter { ClusterOptions.clusterWideFlags.contains($0.key) }
         ) { $1 }
-        // The file may have changed since the backup, in all but what the cluster's objects depend on.
+        // The configuration file may override the backup, except for settings that the cluster's objects depend on.
         for (flag, value) in shared
         where configuration.fileOrigin(of: flag) == nil || ClusterConfiguration.isNeeded(flag, in: .worker) {
             flags[flag] = value

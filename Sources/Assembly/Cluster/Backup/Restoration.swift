@@ -5,12 +5,13 @@ internal import LocalVolumes
 internal import Logging
 internal import Store
 
-/// Puts a verified backup in the place of whatever node is on this machine, and deletes nothing of that.
+/// Replaces the node on this machine with a verified backup, without deleting any of that node's data.
 ///
 /// The new store and volumes are written beside the old ones first, so that a failure up to then changes nothing. After
 /// a later failure the restore can be repeated.
 struct Restoration {
-    /// More revisions than any cluster writes between two backups: clients that outlive it find theirs compacted.
+    /// The number that is added to the store's revision. It exceeds what any cluster writes between two backups, so
+    /// clients from before the restore find their revisions compacted.
     private static let revisionBump: Int64 = 1_000_000_000
 
     let archive: BackupArchive
@@ -24,7 +25,7 @@ struct Restoration {
     let console: Console
     let logger: Logger
 
-    /// Leaves the node ready to be started.
+    /// Restores the node's files, and leaves the node ready to be started.
     func run(as options: ClusterOptions) async throws {
         let layout = ClusterLayout(options)
         let (store, volumes) = (try StoreDirectory(layout), VolumeDirectory(root: layout.volumes))
@@ -39,7 +40,7 @@ struct Restoration {
             }
         }
         if let installed {
-            // A pod that the backup does not know would else share its volume with the one that the backup starts.
+            // Otherwise a pod that is not in the backup could share its volume with a restored pod.
             let plan = try ResetPlan(installed)
             try await ClusterTeardown(options: installed, plan: plan, console: self.console, logger: self.logger)
                 .stopWithPods()

@@ -2,7 +2,7 @@ internal import KubernetesAPI
 internal import LocalVolumes
 internal import Wire
 
-/// The decisions of a restore: which node this machine becomes, and what happens to local volumes. Pure.
+/// The decisions of a restore: which node this machine becomes, and what happens to local volumes. It does no I/O.
 ///
 /// Local volumes are bound to the name of their node, so the name decides whether their data can be used.
 struct RestorePlan: Equatable {
@@ -12,14 +12,14 @@ struct RestorePlan: Equatable {
     let nodeName: String
     /// The volumes and snapshots to take from the backup.
     let unpacked: [String]
-    /// Those of the backup that stay as they are on this machine.
+    /// The volumes and snapshots of the backup that this machine already has, and keeps unchanged.
     let kept: [String]
 
     /// - Parameters:
     ///   - givenName: the value of `--node-name`.
     ///   - ownName: the name under which this machine is a node of the backup's cluster already.
     ///   - saved: the volumes and snapshots in the backup.
-    ///   - present: those on this machine.
+    ///   - present: the volumes and snapshots on this machine.
     ///   - replacesVolumes: true for `--volumes`.
     init(
         formerName: String,

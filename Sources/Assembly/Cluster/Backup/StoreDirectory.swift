@@ -3,13 +3,14 @@ internal import Linux
 
 /// The directory of a control plane's store, whose content is replaced by a restore or a join and never deleted.
 ///
-/// Its entries are moved one by one, because the directory itself may be a disk of its own. `identity` makes them a
-/// store, so it leaves first and arrives last.
+/// Its entries are moved one by one, because the directory itself may be a mount point. The file `identity` marks the
+/// directory as a store, so it is moved out first and moved in last.
 struct StoreDirectory {
     private static let (identity, asidePrefix, stagingName) = ("identity", "replaced-", "restoring")
 
     let path: String
-    /// The start of the paths of former and future stores: beside the directory, or in it if it is on another disk.
+    /// The path prefix of replaced and staged stores. They are beside the directory, or inside it if it is a mount
+    /// point or a link.
     private let prefix: String
 
     init(_ layout: ClusterLayout) throws {
@@ -37,7 +38,7 @@ struct StoreDirectory {
         return Files.exists(aside) ? aside : nil
     }
 
-    /// The place for a store that is replaced now.
+    /// Returns an unused path to which the current store can be moved.
     func aside(now: Instant) -> String {
         let names = (now.secondsSinceEpoch...).lazy.map { "\(self.prefix)\(Self.asidePrefix)\($0)" }
         return names.first { Files.kind(of: $0) == nil } ?? self.prefix + Self.asidePrefix

@@ -13,7 +13,7 @@ enum VolumeTar {
     private static let longPaths = String(repeating: "?", count: 4000) + "*"
     private static let searchMillisecondsMax: Int32 = 3_600_000
 
-    /// Packs items of a `VolumeDirectory`; `read` takes the stream to its end.
+    /// Packs items of a `VolumeDirectory`. The closure `read` must read the stream to its end.
     /// - Returns: warnings about what is missing or may be inconsistent.
     static func pack(_ items: [String], in directory: String, read: (Descriptor) throws -> Void) throws -> [String] {
         let exclusion = ["--anchored", "--wildcards", "--wildcards-match-slash", "--exclude=\(Self.longPaths)"]
@@ -33,7 +33,7 @@ enum VolumeTar {
     /// Unpacks some of the items in the stream that `write` sends.
     static func unpack(_ items: [String], in directory: String, write: (Descriptor) throws -> Void) throws {
         let arguments = ["--extract", "--same-owner", "--same-permissions", "--read-full-records"] + Self.common
-        // If tar fails, that must be an error of the write and not the end of this process.
+        // If tar exits early, the write must fail instead of SIGPIPE ending this process.
         Signal.ignore([Signal.pipe])
         _ = try Self.run(arguments + ["--"] + items, in: directory, isPacking: false, write)
     }

@@ -1,15 +1,15 @@
 internal import Core
 internal import Linux
 
-/// The settings of a node, from all of their sources. Every command that starts a node goes by one rule: what was set
-/// stays set until it is changed.
+/// The settings of a node, from all of their sources. Every command that starts a node follows one rule: a setting
+/// keeps its value until it is changed.
 ///
-/// The node has saved its settings, and what the configuration file said when it did so. A key that has changed in the
-/// file since then replaces the saved value, and a flag on the command line replaces both. This is the three-way merge
-/// of `kubectl apply`.
+/// The node saves its settings, together with the configuration file's values at that time. A key that has changed in
+/// the file since then replaces the saved value, and a flag on the command line replaces both. This is the three-way
+/// merge of `kubectl apply`.
 package struct ClusterConfiguration: Sendable {
-    /// The settings that make a machine the node that it is. `init`, `join` and `restore` save them even where they are
-    /// defaults, which may be others tomorrow.
+    /// The settings that define a node's identity. `init`, `join` and `restore` save them even if they have their
+    /// default values, because those defaults may change.
     private static let identity: Set = [
         "--role", "--node-name", "--node-ip", "--pod-cidr", "--service-cidr", "--cluster-domain",
         "--control-plane-endpoint",
@@ -17,7 +17,7 @@ package struct ClusterConfiguration: Sendable {
 
     /// The values by flag. A setting that is not among them has its default.
     var flags: [String: String]
-    /// The flags whose values the command line names, or the file has changed.
+    /// The flags that the command line sets, or whose values have changed in the configuration file.
     private(set) var changed: Set<String>
     /// The role that the machine has had so far.
     let savedRole: NodeRole
@@ -69,7 +69,7 @@ package struct ClusterConfiguration: Sendable {
         return host.map { "\($0.asURLHost):\(flags["--secure-port"] ?? "6443")" }
     }
 
-    /// True if a node of this role must not fall back on the flag's default.
+    /// True if a node of this role needs an explicit value for the flag, and must not fall back on its default.
     static func isNeeded(_ flag: String, in role: NodeRole) -> Bool {
         switch flag {
         // A worker follows its address when that changes, and a control plane can derive its endpoint.
@@ -79,7 +79,7 @@ package struct ClusterConfiguration: Sendable {
         }
     }
 
-    /// The rule. Pure.
+    /// Performs the three-way merge, and returns the resulting flags and the names of those that were changed.
     /// - Parameters:
     ///   - applied: the file's values when `saved` was written.
     ///   - kept: the flags that keep their values when their keys are removed from the file.
@@ -105,7 +105,7 @@ package struct ClusterConfiguration: Sendable {
     /// True if the user asks for a value, on the command line or in the file.
     func isAsked(_ flag: String) -> Bool { self.commandLine.flags[flag] != nil || self.file.flags[flag] != nil }
 
-    /// Gives the node its role. Throws if the file declares another, or a flag is of no use in it.
+    /// Sets the node's role. Throws if the file declares another role, or if a flag does not apply to this one.
     mutating func assume(_ role: NodeRole) throws {
         if let declared = self.file.flags["--role"].flatMap(NodeRole.init(rawValue:)), declared != role {
             throw BootstrapError(
@@ -122,7 +122,7 @@ package struct ClusterConfiguration: Sendable {
         self.flags = self.flags.filter { !Self.isOfControlPlanes($0.key) }
     }
 
-    /// A worker has an endpoint, too: the one at which it has joined.
+    /// True if a flag applies only to control planes. The endpoint does not: a worker saves the one at which it joined.
     private static func isOfControlPlanes(_ flag: String) -> Bool {
         Setting.scope(of: flag).excludesWorkers && flag != "--control-plane-endpoint"
     }
@@ -134,16 +134,16 @@ package struct ClusterConfiguration: Sendable {
         }
     }
 
-    /// Takes over what a command has worked out for the node.
-    /// - Parameter own: the flags of the options from which it began.
+    /// Stores the flags that a command has computed for the node, if they differ from `own` or define its identity.
+    /// - Parameter own: the flags that the command started from.
     mutating func adopt(_ flags: [String: String], insteadOf own: [String: String]) {
         for flag in Set(flags.keys).union(own.keys) where flags[flag] != own[flag] || Self.identity.contains(flag) {
             self.flags[flag] = flags[flag].flatMap { Setting.isSet(flag, to: $0) ? $0 : nil }
         }
     }
 
-    /// The settings as checked values.
-    /// - Parameter families: those of a cluster whose settings name none; by default the machine's.
+    /// Validates the settings, and returns them as options.
+    /// - Parameter families: the IP families to use if the settings name none; by default the machine's.
     func options(preferring families: [IPFamily]? = nil) throws -> ClusterOptions {
         do {
             return try ClusterOptions(flags: self.flags, preferring: families)
@@ -152,7 +152,8 @@ package struct ClusterConfiguration: Sendable {
         }
     }
 
-    /// The error, with a line for each flag in its message whose value is not from the command line.
+    /// Returns the error with an added line for each flag that it mentions and that was not set on the command line.
+    /// The line says where the value came from.
     func explaining(_ error: any Error) -> any Error {
         guard var error = error as? BootstrapError else { return error }
         let words = Set(

@@ -11,7 +11,7 @@ internal import Linux
 internal import Scheduler
 internal import Transport
 
-/// The settings that go through the flags of the components that run alone, so that each has one meaning.
+/// The settings that are parsed with the flags of the standalone components, so that they mean the same in both cases.
 extension ClusterOptions {
     /// The flags of `martlet apiserver` that `--kube-apiserver-arg` passes on.
     struct ServerFlags: ParsableArguments {

@@ -4,14 +4,14 @@ internal import Core
 internal import Proxy
 
 extension ClusterOptions {
-    /// The entries among a node's flags that commands record, and that no command line has. `--worker` is the way in
-    /// which earlier versions recorded that role.
+    /// The flags that commands record for a node, and that cannot be given on a command line. Earlier versions recorded
+    /// the worker role as `--worker`.
     static let recordedFlags: Set = ["--role", "--has-store", "--kubeadm-cluster", "--worker"]
 
-    /// The options to which a node's flags lead. Throws for the first value that is wrong.
-    /// - Parameter families: those of a cluster whose flags name none; by default the machine's.
+    /// Parses a node's flags. Throws for the first invalid value.
+    /// - Parameter families: the IP families to use if the flags name none; by default the machine's.
     init(flags: [String: String], preferring families: [IPFamily]? = nil) throws {
-        // Each level of option groups makes parsing four times as slow in a debug build, so there is none above these.
+        // The two groups are parsed separately, since each level of nesting is four times slower in a debug build.
         let names = LocalCluster.Shape.flagNames
         let local = try LocalCluster.Flags.checked(SavedFlags.arguments(flags.filter { names.contains($0.key) }))
         let others = flags.filter { !Self.recordedFlags.contains($0.key) && !names.contains($0.key) }

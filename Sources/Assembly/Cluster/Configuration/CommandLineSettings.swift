@@ -3,7 +3,7 @@ internal import Linux
 /// The settings that a command line names. The argument parser cannot tell a flag that was
 /// given with its default value from one that was left out.
 package struct CommandLineSettings: Sendable {
-    /// The flags for which an empty value is more likely a script's unset variable than a wish for the default.
+    /// The flags that must not be empty. An empty value probably comes from an unset variable in a script.
     private static let neverEmpty: Set = [
         "--config", "--data-dir", "--state-dir", "--kubeconfig", "--node-name", "--node-ip", "--pod-cidr",
         "--service-cidr", "--cluster-domain", "--etcd-servers",
@@ -14,7 +14,7 @@ package struct CommandLineSettings: Sendable {
     /// The absolute path after `--config`.
     private(set) var filePath: String?
 
-    /// The arguments that are no settings, and those that lack a value.
+    /// The arguments that are not settings, and the flags that lack a value.
     package private(set) var others: [String] = []
 
     /// Picks the settings out of the arguments. Throws `BootstrapError` for a flag that a component does not have.

@@ -14,7 +14,8 @@ enum InitPhase: String, CaseIterable, Sendable {
     case showJoinCommand = "show-join-command"
 }
 
-/// kubeadm's configuration file (`kubeadm.k8s.io/v1beta4`, and v1beta3 where it is the same) as flags. Pure.
+/// kubeadm's configuration file, translated to flags. It reads `kubeadm.k8s.io/v1beta4`, and v1beta3 where that is the
+/// same. It does no I/O.
 package struct KubeadmConfiguration: Equatable {
     /// The command that reads the file.
     package enum Command {
@@ -26,7 +27,7 @@ package struct KubeadmConfiguration: Equatable {
 
     /// The flags for the fields that apply; the elements of a list are separated by commas.
     private(set) var flags: [String: String] = [:]
-    /// The fields that have no effect and do no harm by that, as `Kind.path`.
+    /// The fields that are ignored because that is harmless, as `Kind.path`.
     private(set) var ignored: [String] = []
     /// One line for each field that cannot be honoured, and may concern storage or security.
     private(set) var refused: [String] = []
@@ -90,7 +91,7 @@ package struct KubeadmConfiguration: Equatable {
         do {
             setting = try Setting.named(name, of: component, value: value)
         } catch {
-            // Nearly all that the API server can be told concerns who may do what, or what is stored.
+            // Nearly all API server flags affect access control or storage, so they are not safe to ignore.
             let isHarmless = name == "v" || component != .apiServer && !Self.isSensitive(name)
             return isHarmless ? self.ignored.append(path) : self.refused.append("\(path): \(error)")
         }
@@ -101,7 +102,7 @@ package struct KubeadmConfiguration: Equatable {
         var reader = SettingsFile.Reader(directory: directory)
         for member in document.object?.members ?? [] {
             var value = member.value
-            // kubeadm fills this in with its own CA, whose place Martlet's takes.
+            // kubeadm fills in the path of its own CA here, and Martlet's CA replaces that.
             if value["x509"]?["clientCAFile"] == "/etc/kubernetes/pki/ca.crt", var object = value.object {
                 object["x509"] = nil
                 value = .object(object)
@@ -111,14 +112,14 @@ package struct KubeadmConfiguration: Equatable {
         for (flag, value) in reader.flags.sorted(by: { $0.key < $1.key }) { try self.set(flag, to: value) }
         for (path, value) in reader.unknown {
             let field = String(path.dropFirst("kubelet.".count))
-            // These are the fields that protect something by being false.
+            // A false `enable…` field turns something off for security, so it must not count as unset.
             let isUnset = KubeletConfigurationFile.isEmpty(value) && !field.hasPrefix("enable")
             if !isUnset { self.leaveOut("KubeletConfiguration.\(field)", isHarmless: !Self.isSensitive(field)) }
         }
     }
 
     private mutating func set(_ flag: String, to value: String) throws {
-        // The kubelet's two addresses count before the API server's one.
+        // The kubelet's two addresses take precedence over the API server's single address.
         if flag == "--node-ip", self.flags[flag]?.contains(",") == true { return }
         guard let setting = Setting.byFlag[flag] else { return self.flags[flag] = value }
         try self.flags.add(setting, value: value)
@@ -128,13 +129,13 @@ package struct KubeadmConfiguration: Equatable {
         isHarmless ? self.ignored.append(path) : self.refused.append("\(path) is not supported")
     }
 
-    /// The fields with a value that is not empty.
+    /// Returns the non-empty leaf fields of a value, with their paths.
     private static func leaves(of value: JSONValue, at path: String) throws -> [(path: String, value: String)] {
         switch value {
         case .null, .string(""), .array([]): []
         case .object(let object): try object.members.flatMap { try Self.leaves(of: $0.value, at: "\(path).\($0.key)") }
         case .array where path.hasSuffix(".taints"): [(path, try Setting.Form.taints.text(of: value, at: path) ?? "")]
-        // The components run on the host, where a volume's path is the same as in their pods would be.
+        // The components run on the host, so a volume that is mounted at its host path needs no translation.
         case .array(let items)
         where path.hasSuffix(".extraVolumes") && items.allSatisfy { $0["hostPath"] == $0["mountPath"] }: []
         case .array(let items) where items.allSatisfy { $0.string != nil }:
@@ -163,7 +164,7 @@ package struct KubeadmConfiguration: Equatable {
         "nodeRegistration.kubeletExtraArgs.": .kubelet,
     ]
 
-    /// The beginnings of kubeadm's fields that concern its own images, pods and waiting times.
+    /// The prefixes of the fields that are safe to ignore: they concern kubeadm's own images, pods and timeouts.
     private static let harmless = [
         "kubernetesVersion", "imageRepository", "clusterName", "timeouts.", "dns.image", "etcd.local.image",
         "apiServer.timeoutForControlPlane", "nodeRegistration.imagePull", "bootstrapTokens[0].description",
@@ -171,7 +172,7 @@ package struct KubeadmConfiguration: Equatable {
         "discovery.tlsBootstrapToken", "discovery.bootstrapToken.unsafeSkipCAVerification",
     ]
 
-    /// The values that kubeadm fills in by itself, which are therefore nobody's choice.
+    /// The defaults that kubeadm fills in by itself. A field with such a value was not chosen by the user.
     private static let defaults = [
         "certificatesDir": "/etc/kubernetes/pki", "caCertPath": "/etc/kubernetes/pki/ca.crt",
         "etcd.local.dataDir": "/var/lib/etcd", "encryptionAlgorithm": "RSA-2048",
@@ -222,15 +223,15 @@ package struct KubeadmConfiguration: Equatable {
     ]
 }
 
-/// The flags that `init` and `join` have from kubeadm.
+/// The flags that `init` and `join` share with kubeadm.
 package struct KubeadmFlags: ParsableArguments {
     @Flag(help: "Run the checks, print the node's settings, and change nothing.") var dryRun = false
 
     /// Creates the flags for the argument parser to fill in.
     package init() {}
 
-    /// The arguments after the name of the command. A file of kubeadm's after `--config` is replaced by its fields,
-    /// which the other arguments override.
+    /// Returns the arguments after the command's name. If `--config` names a kubeadm configuration file, it is replaced
+    /// by the flags for that file's fields, and the other arguments override those.
     package static func arguments(for command: KubeadmConfiguration.Command) throws -> [String] {
         var given = Array(CommandLine.arguments.dropFirst(2))
         guard let path = try CommandLineSettings(given).filePath else { return given }

@@ -2,12 +2,12 @@ internal import Core
 internal import Documents
 internal import KubernetesAPI
 
-/// A field of a `KubeletConfiguration`, and the flag that says the same.
+/// A field of a `KubeletConfiguration`, with its equivalent flag.
 struct KubeletConfigurationField {
     var flag: String
     var form: Setting.Form
 
-    /// By their paths.
+    /// All supported fields, by path.
     static let all: [String: KubeletConfigurationField] = {
         let table: [(String, String, Setting.Form)] = [
             ("address", "address", .text),

@@ -1,8 +1,8 @@
 internal import Documents
 internal import Linux
 
-/// A file of kind `KubeletConfiguration`, as the flags of the kubelet that say the same: so each setting has one
-/// meaning, and what the command line says after it wins.
+/// A file of kind `KubeletConfiguration`, translated to the equivalent kubelet flags. Each setting therefore has a
+/// single meaning, and flags that follow on the command line override the file.
 package struct KubeletConfigurationFile {
     private static let version = "kubelet.config.k8s.io/v1beta1"
     private static let kind = "KubeletConfiguration"
@@ -54,7 +54,7 @@ package struct KubeletConfigurationFile {
         }
     }
 
-    /// True for a zero value, which counts as unset: tools write many fields with those.
+    /// True for a zero value. It counts as unset, because tools write many fields with their zero values.
     static func isEmpty(_ value: JSONValue) -> Bool {
         switch value {
         case .null, .integer(0), .bool(false), .string(""), .string("0s"), .string("0"): true

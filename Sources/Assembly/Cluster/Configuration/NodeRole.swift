@@ -7,7 +7,7 @@ enum NodeRole: String, CaseIterable, Sendable {
     /// A node without a control plane, made by `martlet join`.
     case worker
 
-    /// The role in saved flags, also in those of versions that did not name it.
+    /// Reads the role from saved flags, or infers it from the flags of earlier versions, which did not save it.
     init(flags: [String: String]) {
         let unnamed: Self = flags["--control-plane-endpoint"]?.isEmpty == false ? .controlPlane : .single
         self = flags["--role"].flatMap(Self.init(rawValue:)) ?? (flags["--worker"] == "true" ? .worker : unnamed)

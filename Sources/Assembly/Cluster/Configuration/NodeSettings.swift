@@ -10,9 +10,9 @@ package struct NodeSettings {
 
     /// The configuration with which `martlet up` would start the node.
     private func configuration(file: String? = nil) throws -> ClusterConfiguration {
-        // To other users the saved settings would seem not to exist.
+        // Without root, the saved settings would be unreadable and seem not to exist.
         if Files.exists(self.dataDirectory) { try HostRequirements.check() }
-        // Unless the user has named a directory, the file does.
+        // The configuration file chooses the data directory unless the user has named one.
         let directory = self.dataDirectory == SettingsFile.dataDirectory ? [] : ["--data-dir", self.dataDirectory]
         var configuration = try ClusterConfiguration(arguments: directory + (file.map { ["--config", $0] } ?? []))
         let declared = configuration.file.flags["--role"].flatMap(NodeRole.init(rawValue:))
@@ -56,7 +56,8 @@ package struct NodeSettings {
         return lines
     }
 
-    /// Checks the settings of the next start, and prints the result. A file replaces the node's own one.
+    /// Checks the settings of the next start, and prints the result. If `file` is given, it is read instead of the
+    /// node's configuration file.
     /// - Throws: `BootstrapError` for the first setting that is wrong.
     package func validate(file: String?) throws {
         let configuration = try self.configuration(file: file)

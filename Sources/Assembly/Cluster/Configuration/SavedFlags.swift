@@ -16,7 +16,7 @@ struct SavedFlags: Sendable {
     /// The values of the configuration file when the flags were saved, and its path as `--config`.
     var appliedFile: [String: String] { Self.flags(in: self.applied.lines.joined(separator: "\n")) }
 
-    /// The saved flags. Where an earlier version has saved none, those of the last start that were no defaults.
+    /// The saved flags. If an earlier version saved none, these are the non-default flags of the last start.
     var flagsOrThoseOfLastStart: [String: String] {
         let saved = self.flags
         guard saved.isEmpty, let last = DirectoryMarker.ofCluster(in: self.dataDirectory)?.flags, last["--role"] == nil,
@@ -37,7 +37,7 @@ struct SavedFlags: Sendable {
         flags.filter { Setting.isSet($0.key, to: $0.value) }.map { "\($0.key)=\($0.value)" }.sorted()
     }
 
-    /// The arguments, each on a line.
+    /// Returns the flags as arguments, one on each line.
     static func text(_ flags: [String: String]) -> String { Self.arguments(flags).map { $0 + "\n" }.joined() }
 
     /// The reverse of `text(_:)`.
@@ -57,13 +57,13 @@ struct SavedFlags: Sendable {
     func write(appliedFile flags: [String: String]) throws { try self.applied.write(Self.arguments(flags)) }
 }
 
-/// A list in a file, one entry a line, by which a node finds the others again after a restart.
+/// A list that is saved in a file with one entry per line, such as the peers that a node needs after a restart.
 struct SavedLines: Sendable {
     let path: String
 
     var lines: [String] { (Files.line(self.path) ?? "").split(separator: "\n").map(String.init) }
 
-    /// Writes the list unless the file has it.
+    /// Writes the list, unless the file already has this content.
     func write(_ lines: [String]) throws {
         guard lines != self.lines else { return }
         try KeyFile.write(lines.map { $0 + "\n" }.joined(), to: self.path, mode: 0o600)

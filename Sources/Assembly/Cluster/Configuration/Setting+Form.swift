@@ -10,21 +10,21 @@ extension Setting {
         case path
         /// `true` or `false`.
         case flag
-        /// The same for the feature gate whose name ends the field's path.
+        /// `true` or `false` for the feature gate that the last part of the field's path names.
         case feature
         /// An object of feature gates.
         case features
         case number
-        /// A number whose zero stands for the default.
+        /// A number, where zero means the default.
         case count
         case decimal
-        /// A duration such as `1m30s`, whose zero stands for the default.
+        /// A duration such as `1m30s`, where zero means the default.
         case duration
         /// A list, which the flag separates by commas.
         case list
         /// A list to which each repetition of the flag adds.
         case set
-        /// A list whose items a component gets as one flag each.
+        /// A list that is passed to a component by repeating the flag for each item.
         case repeated
         /// An object, which the flag writes as `key=value,key=value`, with this character for the equals sign.
         case pairs(String)
@@ -93,7 +93,7 @@ extension Setting.Form {
         }
     }
 
-    /// The items' texts with commas between them; nil if one has no text, or a comma of its own.
+    /// Joins the items' texts with commas. Returns nil if an item has no text or contains a comma.
     private static func joined<Item>(_ items: [Item]?, _ text: (Item) -> String?) -> String? {
         let texts = (items ?? []).compactMap(text).filter { !$0.contains(",") }
         return texts.count == items?.count ? texts.joined(separator: ",") : nil

@@ -209,7 +209,7 @@ extension Setting {
             ]
         )
 
-    /// The fields of a `KubeletConfiguration`, but for those that are settings elsewhere or the cluster's to choose.
+    /// The fields of a `KubeletConfiguration`, except those that other settings cover or that the cluster manages.
     private static let kubelet: [Setting] = KubeletConfigurationField.all.sorted { $0.key < $1.key }.compactMap {
         let flag = Component.kubelet.flag($1.flag)
         let isOwn = ["port", "seccompDefault", "podPidsLimit"].contains($0)

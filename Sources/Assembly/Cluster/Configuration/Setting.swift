@@ -1,6 +1,6 @@
-/// One thing that can be configured about a node: its key in the configuration file, and the flag that says the same.
+/// One setting of a node: its key in the configuration file, and the equivalent flag.
 ///
-/// Everywhere but in that file, a setting goes by its flag, and its value is the flag's text.
+/// Outside that file, a setting is identified by its flag, and its value is the flag's text.
 struct Setting: Sendable {
     /// The machines to which a setting applies, and which must agree on it.
     enum Scope: Sendable {
@@ -17,7 +17,8 @@ struct Setting: Sendable {
         var isShared: Bool { self == .allControlPlanes || self == .cluster }
     }
 
-    /// A component whose own flags can be set, by the flag of `martlet up` that passes them on. The names are k3s's.
+    /// A component whose own flags can be set. The raw value is the flag of `martlet up` that passes them on, which has
+    /// the same name as in k3s.
     enum Component: String, CaseIterable, Sendable {
         case apiServer = "--kube-apiserver-arg"
         case controllerManager = "--kube-controller-manager-arg"
@@ -42,10 +43,11 @@ struct Setting: Sendable {
     static let byFlag = Dictionary(uniqueKeysWithValues: Self.all.map { ($0.flag, $0) })
     static let byPath = Dictionary(uniqueKeysWithValues: Self.all.map { ($0.path, $0) })
 
-    /// The scope of a flag. What `init` and `join` record beside the settings is the node's own.
+    /// Returns the scope of a flag. Flags that are not settings, such as those that `init` records, have node scope.
     static func scope(of flag: String) -> Scope { Self.byFlag[flag]?.scope ?? .node }
 
-    /// False for an empty value, which stands for the default, except to a component, which gets it as it is.
+    /// True unless the value is empty, which means the default. A component's flag counts as set even then, because its
+    /// value is passed on unchanged.
     static func isSet(_ flag: String, to value: String) -> Bool { !value.isEmpty || flag.contains("=") }
 
     /// The setting for a flag of a component.
@@ -65,7 +67,7 @@ struct Setting: Sendable {
         throw BootstrapError(.badOption, "\(name) is not a flag that Martlet supports\(Self.hint(name, among: known))")
     }
 
-    /// The end of a message that names the candidate which is most like `word`.
+    /// Returns a suffix for an error message that suggests the candidate most similar to `word`.
     static func hint(_ word: String, among candidates: [String]) -> String {
         let wanted = Array(word.lowercased().utf8.prefix(200))
         func distance(_ candidate: String) -> Int {
@@ -80,7 +82,8 @@ struct Setting: Sendable {
 }
 
 extension [String: String] {
-    /// Adds a setting that its source may name several times, of which a list takes all and any other the last.
+    /// Adds a value for a setting that may be given several times. Settings that accumulate keep all values, and the
+    /// others keep the last one.
     mutating func add(_ setting: Setting, value: String) throws {
         guard !value.utf8.contains(where: { $0 < 0x20 && $0 != 0x09 }) else {
             throw BootstrapError(.badOption, "\(setting.ownFlag) has several lines or a control character")

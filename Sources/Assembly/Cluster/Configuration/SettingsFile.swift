@@ -3,7 +3,8 @@ internal import Linux
 
 /// The settings in a file of kind `ClusterConfiguration`, and in the files of the directory `FILE.d` beside it.
 ///
-/// Those are read after it, in the order of their names. Each key replaces the whole value that earlier files gave it.
+/// The files in `FILE.d` are read after the main file, in the order of their names. Each key replaces the whole value
+/// that earlier files gave it.
 package struct SettingsFile: Sendable {
     /// The path of the configuration file that is read unless `--config` names another.
     package static let defaultPath = "/etc/martlet/config.yaml"
@@ -13,7 +14,7 @@ package struct SettingsFile: Sendable {
     /// The data directory of the machine's own cluster, for commands that are not told of another.
     package static let dataDirectory =
         Self.directory("dataDirectory", in: Self.defaultPath) ?? ClusterOptions.defaultDataDirectory
-    /// Its state directory, likewise.
+    /// The state directory of the machine's own cluster.
     static let stateDirectory =
         Self.directory("stateDirectory", in: Self.defaultPath) ?? ClusterOptions.defaultStateDirectory
 
@@ -22,7 +23,7 @@ package struct SettingsFile: Sendable {
     /// The path of the file that each value is from, by flag.
     private(set) var origins: [String: String] = [:]
 
-    /// No file.
+    /// Creates empty settings, for a node without a configuration file.
     init() {}
 
     /// Reads the files. Only the one at the default path may be missing.
@@ -44,12 +45,12 @@ package struct SettingsFile: Sendable {
     static func files(at path: String) throws -> [String] {
         let names = Files.exists("\(path).d") ? try Files.names(in: "\(path).d").sorted() : []
         let added = names.filter { ($0.hasSuffix(".yaml") || $0.hasSuffix(".yml")) && !$0.hasPrefix(".") }
-        // A link that leads nowhere is an error, and not a wish for the defaults.
+        // A dangling link must cause an error, instead of silently selecting the defaults.
         return (Files.kind(of: path) == nil ? [] : [path]) + added.map { "\(path).d/\($0)" }
     }
 
-    /// The value of a key that names a directory. A mistake elsewhere in the files must not keep a node from being
-    /// found and stopped.
+    /// Returns the value of a key that names a directory. It ignores errors elsewhere in the files, because those must
+    /// not keep a node from being found and stopped.
     static func directory(_ key: String, in path: String) -> String? {
         ((try? Self.files(at: path)) ?? []).reversed().lazy.compactMap { file in
             (try? YAMLReader.documents(Files.read(file, upTo: Self.bytesMax)))?.compactMap { $0[key]?.string }.first
@@ -86,7 +87,7 @@ package struct SettingsFile: Sendable {
 }
 
 extension SettingsFile {
-    /// Turns the fields of one document into flags. Pure.
+    /// Converts the fields of one document to flags, without I/O.
     struct Reader {
         /// The paths that have other keys below them.
         static let sections = Set(
@@ -101,7 +102,7 @@ extension SettingsFile {
         private(set) var flags: [String: String] = [:]
         /// The flags whose keys ask for the default.
         private(set) var cleared: [String] = []
-        /// The fields that are no settings.
+        /// The fields that match no known setting.
         private(set) var unknown: [(path: String, value: JSONValue)] = []
 
         init(directory: String) { self.directory = directory }

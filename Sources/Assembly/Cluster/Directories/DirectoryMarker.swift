@@ -1,6 +1,6 @@
 internal import Linux
 
-/// The file `.martlet`, which makes a directory a cluster's own, with the flags of the cluster's last start:
+/// The file `.martlet`, which marks a directory as belonging to a cluster and records the flags of its last start:
 ///
 ///     made                          or `found`, where the directory was there before the cluster
 ///     --data-dir /var/lib/martlet   one line a flag
@@ -49,7 +49,8 @@ struct DirectoryMarker: Equatable, Sendable {
         return hasData ? Self.read(in: directory) : nil
     }
 
-    /// Writes what differs. A cluster that exists starts on a full disk, too: then it is written by a later start.
+    /// Writes the marker if it has changed. A full disk is not an error, because an existing cluster must still start;
+    /// a later start then writes the marker.
     func write(in directory: String) throws {
         guard Self.read(in: directory) != self else { return }
         do throws(SyscallError) {
@@ -67,9 +68,9 @@ extension ClusterOptions {
         return self.externalStore == nil ? layout.hasStore : Files.exists(layout.encryption)
     }
 
-    /// Throws if these options would make another node of the one that has run on this machine.
+    /// Throws if these options would change the identity or data directory of the node that has run on this machine.
     func checkCanRestart() throws {
-        // Certificates, local volumes and the other nodes go by these.
+        // Certificates, local volumes and the other nodes depend on these settings.
         if self.isMultiNode { try self.checkUnchanged(["--pod-cidr", "--service-cidr"]) }
         if self.isMultiNode || self.givenFlags["--node-name"] != nil { try self.checkUnchanged(["--node-name"]) }
         guard DirectoryMarker.read(in: self.dataDirectory) == nil,

@@ -1,8 +1,8 @@
 internal import Linux
 
-/// The link `/var/lib/kubelet` to the kubelet's directory: the manifests of CSI drivers and device plugins name that
-/// path. Only the machine's own cluster makes it, and only where nothing has the name, or a link to a data directory
-/// that has been moved away.
+/// The link from `/var/lib/kubelet` to the kubelet's directory, which the manifests of CSI drivers and device plugins
+/// expect. Only the machine's own cluster creates it, and only if the path is free or is a dangling link to a data
+/// directory that has been moved.
 struct KubeletLink: Sendable {
     var path = "/var/lib/kubelet"
     let target: String

@@ -1,15 +1,15 @@
 internal import Linux
 
-/// A directory that a cluster has for itself. Only where the cluster's marker lies is anything removed, and only by the
-/// names that Martlet gives.
+/// A directory that belongs to one cluster. Files are removed from it only if it has the cluster's marker, and only if
+/// they have names that Martlet uses.
 struct OwnedDirectory: Sendable {
     /// The result of inspecting a directory.
     enum Content: Equatable, Sendable {
-        /// It does not exist, or nothing is in it but places for disks of their own, such as an empty `store`.
+        /// The directory does not exist, or holds only empty directories for separate disks, such as `store`.
         case nothing
-        /// It is a cluster's. `foreign` lies there, too, by names that Martlet does not give.
+        /// The directory belongs to a cluster. `foreign` lists the entries whose names Martlet does not use.
         case cluster(DirectoryMarker, foreign: [String])
-        /// It is not a cluster's, and holds this.
+        /// The directory does not belong to a cluster, and holds these entries.
         case foreign([String])
     }
 
@@ -21,7 +21,7 @@ struct OwnedDirectory: Sendable {
     let summary: String
     /// The names of the top-level entries that Martlet creates.
     let names: Set<String>
-    /// By one of these the directory of a version that wrote no marker is known: nothing else makes them.
+    /// The paths that only Martlet creates. They identify the directory of an earlier version that wrote no marker.
     let signs: [String]
     /// The entries that users may create before the first start.
     let prepared: Set<String>
@@ -29,7 +29,7 @@ struct OwnedDirectory: Sendable {
     /// The real path, with symlinks resolved.
     var place: String { (try? Descriptor(path: self.path, [.readOnly, .directory]))?.path ?? self.path }
 
-    /// Looks at the directory; throws where the path is something else.
+    /// Inspects the directory. Throws if the path exists and is not a directory.
     func content() throws -> Content {
         guard let kind = Files.kind(of: self.path) else { return .nothing }
         guard kind == .directory || kind == .link else {
@@ -52,12 +52,12 @@ struct OwnedDirectory: Sendable {
         return content?.allSatisfy { $0 == TreeRemoval.lostAndFound } ?? false
     }
 
-    /// A name that Martlet gives, or one of its files set aside or on its way: `martlet.log.1`.
+    /// True for a name that Martlet uses, or for a rotated or temporary variant of it, such as `martlet.log.1`.
     func isOwn(_ name: String) -> Bool {
         self.names.union([DirectoryMarker.fileName]).contains { name == $0 || name.hasPrefix($0 + ".") }
     }
 
-    /// Makes the directory the cluster's own, and closes it to other users.
+    /// Marks the directory as the cluster's, and restricts other users' access to it.
     func claim(flags: [String: String]) throws {
         var marker = DirectoryMarker(wasMade: Files.kind(of: self.path) == nil, flags: flags)
         switch try self.content() {
@@ -84,7 +84,7 @@ struct OwnedDirectory: Sendable {
 }
 
 extension OwnedDirectory {
-    /// The cluster's data, for root only.
+    /// Returns the cluster's data directory, which only root may access.
     static func data(_ options: ClusterOptions) -> OwnedDirectory {
         OwnedDirectory(
             flag: "--data-dir",
@@ -102,8 +102,8 @@ extension OwnedDirectory {
         )
     }
 
-    /// The cluster's state. Processes of a pod with a user namespace go through it to their root directory, so that all
-    /// may pass; what lies in it is closed.
+    /// Returns the cluster's state directory. All users may traverse it, because the processes of a pod with a user
+    /// namespace reach their root directory through it. Its entries are closed to other users.
     static func state(_ options: ClusterOptions) -> OwnedDirectory {
         OwnedDirectory(
             flag: "--state-dir",
@@ -119,6 +119,6 @@ extension OwnedDirectory {
         )
     }
 
-    /// Both directories of a cluster. The one for state may lie in the one for data.
+    /// Returns both directories of a cluster. The state directory may be inside the data directory.
     static func all(_ options: ClusterOptions) -> [OwnedDirectory] { [.data(options), .state(options)] }
 }

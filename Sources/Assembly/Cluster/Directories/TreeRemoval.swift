@@ -1,7 +1,7 @@
 internal import Linux
 
-/// Removes files and directories, however they are spread over disks: where something is mounted, it is emptied and
-/// stays mounted. Symbolic links are removed, not followed.
+/// Removes files and directories, even across file systems. A mount point is emptied and stays mounted. Symbolic links
+/// are removed, not followed.
 struct TreeRemoval: Sendable {
     /// The directory that every new ext4 file system has in its root.
     static let lostAndFound = "lost+found"

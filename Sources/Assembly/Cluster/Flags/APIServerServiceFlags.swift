@@ -23,7 +23,7 @@ package struct APIServerServiceFlags: ParsableArguments {
         configuration.serviceNodePorts = ports
     }
 
-    /// Reads the first port and the last, the first and how many follow it, or one alone.
+    /// Parses a port range of the form `FIRST-LAST` or `FIRST+OFFSET`, or a single port.
     static func ports(_ text: String) -> ClosedRange<Int>? {
         let isCounted = text.contains("+")
         let parts = text.split(separator: isCounted ? "+" : "-", omittingEmptySubsequences: false)

@@ -3,7 +3,7 @@ internal import ArgumentParser
 internal import Core
 internal import Identity
 
-/// The tokens of service accounts: the flags of kube-apiserver.
+/// The kube-apiserver flags for service account tokens.
 package struct APIServerTokenFlags: ParsableArguments {
     @Option(help: "Private key for signing service account tokens.") var serviceAccountSigningKeyFile: String?
     @Option(help: "Keys or certificates to verify service account tokens; default: the signing key. Repeatable.")

@@ -112,7 +112,7 @@ package struct AccessFlags: ParsableArguments {
         var issuer = OpenIDIssuer(url: url, audiences: [client])
         issuer.authorityPEM = try self.oidcCaFile.map { try RequiredFile.read($0, flag: "--oidc-ca-file") }
         issuer.usernameClaim = self.oidcUsernameClaim
-        // A mail address needs no prefix to be told from other issuers' names.
+        // Email addresses need no prefix to distinguish them from the user names of other issuers.
         if self.oidcUsernameClaim == "email" { issuer.usernamePrefix = "" }
         if let prefix = self.oidcUsernamePrefix { issuer.usernamePrefix = prefix == "-" ? "" : prefix }
         issuer.groupsClaim = self.oidcGroupsClaim

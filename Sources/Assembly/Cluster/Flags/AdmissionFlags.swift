@@ -34,7 +34,7 @@ package struct AdmissionFlags: ParsableArguments {
 
     private static func configuration(_ path: String) throws -> AdmissionConfiguration {
         let flag = "--admission-control-config-file"
-        // Files that it names lie beside it.
+        // Relative paths in the file start at its directory.
         let directory = path.lastIndex(of: "/").map { String(path[...$0]) } ?? ""
         do {
             return try AdmissionConfiguration(yaml: try RequiredFile.read(path, flag: flag)) { name in

@@ -1,11 +1,11 @@
 internal import APIServer
 internal import ArgumentParser
 
-/// The audit log: the flags of kube-apiserver.
+/// The kube-apiserver flags for the audit log.
 struct AuditFlags: ParsableArguments {
-    /// A hundred years: older than any file, and far from where times overflow.
+    /// The upper limit of `--audit-log-maxage`, 100 years. No file is older, and times do not overflow with it.
     private static let ageDaysMax = 36_500
-    /// A path that means the same as an empty one, and that can be saved.
+    /// A path that disables the audit log like an empty one. Unlike an empty value, it can be saved.
     static let noLog = "/dev/null"
 
     @Option(help: "The audit policy, a file of kind Policy of audit.k8s.io/v1: which requests are logged.")
@@ -16,7 +16,7 @@ struct AuditFlags: ParsableArguments {
     @Option(help: "Days to keep rotated audit logs; 0 for no limit.") var auditLogMaxage: Int?
     @Option(help: "The format of the audit log: json.") var auditLogFormat = "json"
 
-    /// - Parameter defaults: what holds where no flag says otherwise; nil: no request is logged.
+    /// - Parameter defaults: the settings that apply unless a flag overrides them; nil if auditing is off by default.
     func configuration(
         defaults: APIServer.AuditConfiguration? = nil
     ) throws -> APIServer.AuditConfiguration? {

@@ -3,7 +3,7 @@ internal import Linux
 
 extension ClusterFlags {
     /// The options that hold the node's addresses and the cluster's ranges, of one IP family or of both.
-    /// - Parameter preferred: the families of a cluster whose own flags name none.
+    /// - Parameter preferred: the IP families to use if the flags name none.
     func addressOptions(preferring preferred: [IPFamily]?) throws -> ClusterOptions {
         let given = try self.nodeIP.map { try FamilyList.addresses($0, flag: "--node-ip") }
         let pods = try self.podCIDR.map { try FamilyList.ranges($0, flag: "--pod-cidr") }
@@ -41,7 +41,7 @@ extension ClusterFlags {
         return options
     }
 
-    /// The families of a cluster that exists, which stay whatever networks its machine has by now.
+    /// The IP families of the existing cluster, if there is one. They stay the same when the machine's networks change.
     private var formerFamilies: [IPFamily]? {
         guard let marker = DirectoryMarker.ofCluster(in: self.dataDir) else { return nil }
         let ranges = marker.flags["--service-cidr"].flatMap { try? FamilyList.ranges($0, flag: "") }

@@ -4,7 +4,7 @@ internal import KubernetesAPI
 
 /// The flags of a node's directories, addresses and ports, and of the cluster's ranges and defaults.
 package struct ClusterFlags: ParsableArguments {
-    /// The flags' second names, most of them kubeadm's.
+    /// The alternative names of flags, most of which are kubeadm's.
     static let aliases: [String: String] = [
         "--etcd-port": "--store-port", "--apiserver-advertise-address": "--node-ip", "--pod-network-cidr": "--pod-cidr",
         "--apiserver-bind-port": "--secure-port", "--service-dns-domain": "--cluster-domain",
@@ -91,7 +91,7 @@ package struct ClusterFlags: ParsableArguments {
     package init() {}
 
     /// Returns the options that the flags describe. Throws `BootstrapError` for a value that is not allowed.
-    /// - Parameter families: those of a cluster whose own flags name none; by default the machine's.
+    /// - Parameter families: the IP families to use if the flags name none; by default the machine's.
     package func options(preferring families: [IPFamily]? = nil) throws -> ClusterOptions {
         var options = try self.addressOptions(preferring: families)
         let paths = [self.dataDir, self.stateDir, self.kubeconfig, self.registryConfigPath]

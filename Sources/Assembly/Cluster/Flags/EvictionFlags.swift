@@ -2,7 +2,7 @@ internal import ArgumentParser
 internal import Core
 internal import Kubelet
 
-/// The kubelet's flags for what it does when the node runs out of something.
+/// The kubelet flags for eviction and image garbage collection.
 struct EvictionFlags: ParsableArguments {
     @Option(help: "Hard eviction thresholds, which act at once, as memory.available<100Mi,nodefs.available<10%.")
     var evictionHard: String?

@@ -1,7 +1,7 @@
 internal import ArgumentParser
 internal import Kubelet
 
-/// The kubelet's flags for the control groups of pods and of those beside them.
+/// The kubelet flags for the cgroups of pods and of system daemons.
 struct KubeletCgroupFlags: ParsableArguments {
     @Option(help: "Cgroup driver, unless the runtime reports its own: cgroupfs or systemd.")
     var cgroupDriver = "cgroupfs"

@@ -22,7 +22,7 @@ package struct KubeletFlags: ParsableArguments {
     var seccompDefault = false
     @OptionGroup(title: "Node") var node: KubeletNodeFlags
     @OptionGroup(title: "Control groups") var cgroups: KubeletCgroupFlags
-    /// The flags for certificates, which only a kubelet that runs alone has to follow.
+    /// The flags for certificates, which apply only to a standalone kubelet.
     @OptionGroup(title: "Certificates") package var certificates: KubeletCertificateFlags
     @OptionGroup(title: "Access") var access: KubeletAccessFlags
     @OptionGroup(title: "Eviction") var eviction: EvictionFlags

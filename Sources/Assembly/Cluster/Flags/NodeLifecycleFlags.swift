@@ -2,7 +2,7 @@ internal import ArgumentParser
 package import Controllers
 internal import Core
 
-/// The flags of kube-controller-manager for nodes that fall silent, and for pods that have ended.
+/// The kube-controller-manager flags for unresponsive nodes and for terminated pods.
 package struct NodeLifecycleFlags: ParsableArguments {
     @Option(help: "Interval at which the node controller checks nodes.") var nodeMonitorPeriod = "5s"
     @Option(help: "Time without a heartbeat before a node is marked unhealthy.") var nodeMonitorGracePeriod = "50s"

@@ -3,7 +3,7 @@ package import ArgumentParser
 internal import Glibc
 package import Runtime
 
-/// The flag that finds a node which has been started on this machine; all else is known from its last start.
+/// The flag that locates a node that has been started on this machine. Its other settings are read from its last start.
 package struct InstalledNode: ParsableArguments {
     /// The path of the node's data directory.
     @Option(help: "The node's data directory.") package var dataDir = SettingsFile.dataDirectory
@@ -60,10 +60,10 @@ package struct ConfirmationFlag: ParsableArguments {
     /// Creates the flags for the argument parser to fill in.
     package init() {}
 
-    /// True if there is a person to ask, who has not said to go without questions.
+    /// True if standard input is a terminal and `--force` was not given.
     var isInteractive: Bool { !self.force && isatty(STDIN_FILENO) != 0 }
 
-    /// Asks where there is a terminal to ask at; throws `refusal` unless the answer is yes.
+    /// Asks for confirmation if the command is interactive. Throws an error with `refusal` unless the answer is yes.
     func ask(_ console: Console, refusal: String) throws {
         guard !self.isInteractive || console.confirm("Are you sure you want to proceed?") else {
             throw BootstrapError(.badOption, refusal)
@@ -80,8 +80,8 @@ package struct RemovalFlags: ParsableArguments {
     /// Creates the flags for the argument parser to fill in.
     package init() {}
 
-    /// Says what goes, and asks where there is a terminal; throws unless the answer is yes.
-    /// - Returns: true if the volumes that hold data are to go too.
+    /// Prints what will be removed, and asks for confirmation if interactive. Throws unless the answer is yes.
+    /// - Returns: true if the volumes that hold data are to be deleted too.
     package func ask(about plan: ResetPlan, heading: String, console: Console) throws -> Bool {
         let lines = plan.lines + (self.deleteVolumes ? plan.volumeLines : [])
         if !lines.isEmpty {

@@ -8,8 +8,9 @@ internal import Wire
 
 /// A worker's own load balancer for the API servers, at 127.0.0.1.
 ///
-/// Connections go to the first server that accepts them. One that fails its health check while another passes is moved
-/// to the end, and its connections are closed: a stopped or cut-off machine closes none itself. State: `Mutex`.
+/// Connections go to the first server that accepts them. A server that fails its health check while another passes is
+/// moved to the end of the list. Its connections are closed, because a stopped or unreachable machine does not close
+/// them itself. State: `Mutex`.
 final class APIServerBalancer: Sendable {
     private typealias Server = TCPRelay.Target
 
@@ -40,7 +41,8 @@ final class APIServerBalancer: Sendable {
         try self.saved.write(known.map(\.description).sorted())
     }
 
-    /// Keeps the order of the servers that stay. The address at which the node joined is never forgotten.
+    /// Replaces the list of servers, and keeps the order of those that remain. The endpoint at which the node joined
+    /// always stays in the list.
     private func use(_ known: [ControlPlaneEndpoint]) {
         let all = known.shuffled() + [self.options.endpoint].compactMap(\.self)
         let wanted = all.map { Server(host: $0.host, port: $0.port) }
@@ -79,12 +81,12 @@ final class APIServerBalancer: Sendable {
             guard all.count > 1 else { continue }
             clients = clients.filter { all.contains($0.key) }
             for server in all where clients[server] == nil {
-                // The answer only decides the route: whoever is reached by it is verified by each client.
+                // Health checks need no TLS verification: they only pick the route, and clients verify the server.
                 let (endpoint, tls) = (HTTPEndpoint.tcp(host: server.host, port: server.port), Self.unverified)
                 clients[server] = try HTTPClient(endpoint: endpoint, tls: tls, logger: self.logger)
             }
             for server in used where await Self.firstHealthy(clients.filter { $0.key == server }) == nil {
-                // While the store elects a leader none answers, and then all do: so it is asked once more.
+                // During a leader election no server answers, and then all do, so the failed server gets a second try.
                 guard let other = await Self.firstHealthy(clients.filter { $0.key != server }),
                     await Self.firstHealthy(clients.filter { $0.key == server }, timeout: Self.checkTimeout / 2) == nil
                 else { continue }
@@ -102,7 +104,7 @@ final class APIServerBalancer: Sendable {
 
     private static let unverified = TLSClientConfiguration(trust: .anyone)
 
-    /// The first server whose `/livez` passes, which takes a quorum of the store.
+    /// Returns the first server whose `/livez` passes, which requires the store to have a quorum.
     private static func firstHealthy(
         _ clients: [Server: HTTPClient],
         timeout: Duration = APIServerBalancer.checkTimeout

@@ -28,7 +28,7 @@ struct FullDiskWatch: Sendable {
             guard !others.isEmpty, self.isFull else { continue }
             logger.error("the store's disk is full: leaving clients to the other control planes")
             await ControlPlaneNode.attempt(logger) {
-                // Through the other members, because this one may be unable to write.
+                // The request goes through the other members, because this one may be unable to write.
                 try await StoreMembership(self.options, logger: logger).withClient(of: others) { store in
                     while self.isFull {
                         await ControlPlaneNode.attempt(logger) { try await self.withdraw(from: store) }

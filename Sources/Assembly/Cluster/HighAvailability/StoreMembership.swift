@@ -5,7 +5,7 @@ internal import Store
 internal import Transport
 internal import Wire
 
-/// A control plane's place among the store's members, as commands change it from outside its process.
+/// A control plane's membership in the store, for commands that change it from outside the node's process.
 struct StoreMembership: Sendable {
     private let options: ClusterOptions
     private let tls: TLSClientConfiguration
@@ -35,14 +35,15 @@ struct StoreMembership: Sendable {
             .map { ($0[0], $0[1]) }
     }
 
-    /// Saves `others`; a member that has never run has no name yet.
+    /// Saves the list that `others` reads. A member that has never run has no name or client URL, and is left out.
     static func save(_ others: [Etcd.Member], in layout: ClusterLayout) throws {
         try layout.otherMembers.write(
             others.compactMap { other in other.clientURLs.first.map { "\(other.name) \($0)" } }
         )
     }
 
-    /// Runs `body` with a client of the members at these URLs; by default of this machine's, or of its external etcd.
+    /// Runs `body` with a client for the members at these URLs, by default this machine's member. If the cluster has an
+    /// external etcd, the client connects to that.
     func withClient<Result>(
         of urls: [String]? = nil,
         _ body: (EtcdStore) async throws -> Result
@@ -93,7 +94,7 @@ struct StoreMembership: Sendable {
     /// asks to be promoted when it runs and has caught up, and the leader removes one that never runs.
     func join(at url: String, identity: ClusterIdentity) async throws {
         let members = try await self.withClient(of: [url]) { client in
-            // What an interrupted join has left, or this machine before it was reinstalled.
+            // An interrupted join, or an earlier installation of this machine, may have left a member behind.
             try await self.removeOwn(client)
             while true {
                 do {
@@ -108,7 +109,7 @@ struct StoreMembership: Sendable {
         var cluster = StoreClusterConfiguration(identity)
         cluster.isNew = false
         cluster.initialMembers = members.map { .init(name: $0.name, peerURLs: $0.peerURLs) }
-        // The member that was asked has applied the change for sure; it is asked first.
+        // The member that added the learner has certainly applied the change, so it is contacted first.
         let asked = members.firstIndex { $0.clientURLs.contains(url) }
         if let asked { cluster.initialMembers.swapAt(0, asked) }
         var configuration = StoreMemberConfiguration(dataDirectory: self.layout.store)
@@ -137,14 +138,14 @@ struct StoreMembership: Sendable {
     }
 }
 
-/// Decides when a member that has no Node and does not answer is gone for good. Pure.
+/// Decides when a member that has no Node and does not answer counts as permanently gone. It does no I/O.
 struct MemberDepartures {
-    /// The time that a control plane which joins has from being added to its start.
+    /// The time that a joining control plane has to start after it was added as a member.
     static let gracePeriod = Duration.seconds(15)
 
     private var missingSince: [UInt64: Instant] = [:]
 
-    /// Returns those of the members missing now that have been so, without a break, for the grace period.
+    /// Returns the members in `missing` that have been missing continuously for the grace period.
     mutating func departed(of missing: Set<UInt64>, now: Instant) -> [UInt64] {
         self.missingSince = Dictionary(uniqueKeysWithValues: missing.map { ($0, self.missingSince[$0] ?? now) })
         return self.missingSince.filter { now - $0.value >= Self.gracePeriod }.keys.sorted()

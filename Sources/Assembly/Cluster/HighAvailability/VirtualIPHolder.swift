@@ -16,7 +16,7 @@ struct VirtualIPHolder: Sendable {
     /// The reason why an address cannot move between this machine and its neighbours; nil if it can.
     static func problem(of address: IPAddress) async -> String? {
         let route = try? await Program("ip")?.output(["-oneline", "route", "get", "\(address)"])
-        // Broadcast addresses and the machine's own are named by their kind first.
+        // For a broadcast or local address, the output of `ip route get` begins with the route's type instead.
         let onLink = address.isIPv4 ? "\(address) dev " : "\(address) from :: dev "
         guard route?.hasPrefix(onLink) != true else { return nil }
         return "--control-plane-vip \(address) is not a free address on this machine's link"
@@ -34,7 +34,7 @@ struct VirtualIPHolder: Sendable {
                     // After a failure the link is looked up anew.
                     held = nil
                     try floating.hold(seconds: Self.lifetimeSeconds)
-                    // Often while the former holder may still answer ARP, and then every ten seconds.
+                    // It is announced often while the former holder may still answer ARP, and later every ten seconds.
                     if passes < 16 || passes.isMultiple(of: 40) { try? floating.announce() }
                     (held, passes) = (floating, passes + 1)
                 } else {

@@ -1,6 +1,6 @@
 internal import Identity
 
-/// The administrator's kubeconfig on disk, which a user may have chosen to be a file of theirs.
+/// The administrator's kubeconfig on disk. Its path is configurable, so it may be a file that the user owns.
 struct AdministratorFile: Sendable {
     /// The cluster name in Martlet's kubeconfigs.
     static let clusterName = "martlet"
@@ -9,7 +9,7 @@ struct AdministratorFile: Sendable {
 
     let path: String
 
-    /// Throws where the file holds what writing it anew would lose.
+    /// Throws if overwriting the file would lose data, because it is not a kubeconfig or has other clusters.
     func checkIsReplaceable() throws {
         guard let text = try KeyFile.read(self.path), text.contains(where: { !$0.isWhitespace }) else { return }
         guard let file = try? Kubeconfig(yaml: text) else {

@@ -5,7 +5,7 @@ package import Logging
 internal import Synchronization
 package import Transport
 
-/// The certificates that a component was given as files, read anew as these change. State: `Mutex`.
+/// The certificates that a component was given as files, which are reloaded when they change. State: `Mutex`.
 package final class CertificateFiles: Sendable {
     private struct Followed {
         let certificate: RenewableCertificate

@@ -3,7 +3,7 @@ internal import Identity
 internal import Linux
 internal import Logging
 
-/// Keeps the cluster's certificates valid while it runs, and the files of them and of its authorities there.
+/// Renews the cluster's certificates while it runs, and restores their files and those of the CAs if they are lost.
 struct CertificateRenewal {
     private static let interval = Duration.seconds(20)
     /// The longest time for which unchanged certificates are not verified again.
@@ -13,22 +13,23 @@ struct CertificateRenewal {
     private let identity: ClusterIdentity
     private var notices: [String] = []
     private var noticesAt: Instant?
-    /// The time of the last verification and its files; nil if they changed meanwhile, as by being restored.
+    /// The time of the last verification, and the versions of the files then. It is nil if the files changed during the
+    /// verification, for example because they were restored.
     private var verified: (at: Instant, files: [FileVersion?])?
 
     init(_ identity: ClusterIdentity) {
         self.identity = identity
     }
 
-    /// Looks after them again and again until the task is cancelled.
+    /// Checks the certificates periodically until the task is cancelled.
     func run(clock: any WallClock) async {
         var renewal = self
-        // Short enough for several looks in the last third of a certificate's life.
+        // The interval must allow several checks in the last third of a certificate's validity.
         let interval = min(Self.interval, self.identity.options.certificateValidity / 24)
         while (try? await clock.tick(every: interval)) != nil { renewal.look(now: clock.now()) }
     }
 
-    /// Looks after them once. Tells what the operator should know: what is new at once, and all once a day.
+    /// Checks the certificates once. Logs new warnings immediately, and repeats all warnings once a day.
     mutating func look(now: Instant) {
         let files = self.files
         guard self.needsVerification(of: files, now: now) else { return }

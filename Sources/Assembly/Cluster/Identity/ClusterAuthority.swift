@@ -5,11 +5,11 @@ internal import Logging
 
 /// A certificate authority of the cluster.
 package enum ClusterAuthority: String, Sendable, CaseIterable {
-    /// The authority that all but the store trusts.
+    /// The cluster CA, which every component except the store trusts.
     case cluster = "ca"
-    /// The authority of the store alone: whoever it names may read and write everything.
+    /// The store's CA. Anyone with a certificate from it may read and write everything in the store.
     case store = "etcd/ca"
-    /// The authority of the front proxy (`--requestheader-client-ca-file`).
+    /// The front proxy's CA (`--requestheader-client-ca-file`).
     case frontProxy = "front-proxy-ca"
 
     private var commonName: String {
@@ -21,16 +21,16 @@ package enum ClusterAuthority: String, Sendable, CaseIterable {
     }
 
     private static let validity = Duration.seconds(10 * 365 * 86_400)
-    /// For so long before its end an authority is renewed at a start, and warned of while the cluster runs.
+    /// The period before a CA's expiry in which a start renews it, and a running cluster warns about it.
     private static let renewal = Duration.seconds(365 * 86_400)
-    /// Kubernetes 1.32 was released then: a clock that shows less has not been set.
+    /// The release date of Kubernetes 1.32. A clock that shows an earlier time has not been set.
     static let clockStart = Instant(nanosecondsSinceEpoch: 1_733_875_200_000_000_000)
-    /// Authorities are valid from here on: no clock, however late, may find its own cluster's not yet valid.
+    /// The start of every CA's validity. It is so early that even a clock that is far behind accepts the CA.
     private static let epoch = Instant(nanosecondsSinceEpoch: 0)
 
-    /// Reads the authority from `pki/`. Makes what is missing, and renews, with the same key, what ends within a year
-    /// or was made by a clock that was wrong: what the authority issued stays good.
-    /// - Throws: `BootstrapError` when only the operator can mend it; says how.
+    /// Reads the CA from `pki/`, and creates it if it is missing. Renews a CA that expires within a year or is not
+    /// valid yet because of a wrong clock. Renewal keeps the key, so issued certificates stay valid.
+    /// - Throws: `BootstrapError`, with instructions, if only the operator can fix the problem.
     func load(from directory: String, now: Instant, logger: Logger) throws -> CertificateAuthority {
         let path = "\(directory)/\(self.rawValue)"
         let end = max(now, Self.clockStart) + Self.validity
@@ -69,21 +69,21 @@ package enum ClusterAuthority: String, Sendable, CaseIterable {
         return try Self.save(try found.renewed(from: Self.epoch, to: max(found.notAfter, end)), path)
     }
 
-    /// A CA with a new key to succeed this one. Its name is another, for verifiers look issuers up by name.
+    /// Creates a CA with a new key to succeed this one. It gets a new name, because verifiers look up issuers by name.
     func makeSuccessor(now: Instant) throws -> CertificateAuthority {
         let name = "\(self.commonName)@\(now.secondsSinceEpoch)"
         return try CertificateAuthority(commonName: name, from: Self.epoch, to: now + Self.validity)
     }
 
-    /// Writes back the files of the authority that is in force where they were lost since the start.
-    /// - Returns: what the operator should know: that it ends within a year, or that its files hold another; else nil.
+    /// Restores the files of the CA in use if they have been lost since the start.
+    /// - Returns: a warning for the operator if the CA expires within a year or its files hold another CA; else nil.
     func tend(_ authority: CertificateAuthority, in directory: String, now: Instant, logger: Logger) throws -> String? {
         let path = "\(directory)/\(self.rawValue)"
         let certificate: String?
         let key: String?
         do {
             (certificate, key) = (try Self.readPEM("\(path).crt"), try Self.readPEM("\(path).key"))
-            // What is left must fit what would be written: the operator may be halfway through replacing the two.
+            // A remaining file must match the one to be restored: the operator may be halfway through replacing both.
             _ = try CertificateAuthority(
                 certificatePEM: certificate ?? authority.certificatePEM,
                 privateKeyPEM: key ?? authority.privateKeyPEM
@@ -107,13 +107,13 @@ package enum ClusterAuthority: String, Sendable, CaseIterable {
         return "\(path).crt expires on \(Self.text(authority.notAfter)): \(remedy)"
     }
 
-    /// The text of a file; nil if it is missing or has no PEM block, which is as good as lost.
-    /// Not by `PEMBlock`, which passes over a broken block: that may be an operator's, and must not be overwritten.
+    /// Returns a file's text, or nil if it is missing or has no PEM block. It does not use `PEMBlock`, which skips a
+    /// malformed block: the operator may have written that block, so it must not be overwritten.
     private static func readPEM(_ path: String) throws(IdentityError) -> String? {
         try KeyFile.read(path).flatMap { $0.contains("-----BEGIN ") ? $0 : nil }
     }
 
-    /// Says of files that hold no authority how to mend them.
+    /// Runs `body`, which parses a CA's files, and adds repair instructions to its error.
     private static func reading(
         _ path: String,
         _ body: () throws -> CertificateAuthority

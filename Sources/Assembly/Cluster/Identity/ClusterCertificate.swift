@@ -1,13 +1,13 @@
 internal import Core
 internal import Identity
 
-/// A certificate that one of the cluster's authorities issues, and who it names.
+/// A certificate that one of the cluster's CAs issues, with its subject.
 package enum ClusterCertificate: Int, Sendable, CaseIterable {
     /// The API server's serving certificate.
     case apiServer
     /// The API server's client certificate for kubelets.
     case kubeletClient
-    /// The API server's client certificate for servers of further API groups, to which it speaks for users.
+    /// The API server's client certificate for aggregated API servers, to which it proxies users' requests.
     case frontProxyClient
     /// The store's serving certificate.
     case store
@@ -22,18 +22,18 @@ package enum ClusterCertificate: Int, Sendable, CaseIterable {
     case proxy
     case dns
     case ingressController
-    /// The client certificate of `martlet up` itself, which keeps what every cluster has. The audit log tells it from
-    /// the administrator by that.
+    /// The client certificate with which `martlet up` maintains the default objects. It lets the audit log distinguish
+    /// those requests from the administrator's.
     case reconciler
 
-    /// The name that the API server bears where it speaks for users.
+    /// The common name with which the API server proxies users' requests to aggregated API servers.
     package static let frontProxyName = "front-proxy-client"
-    /// The name that the API server bears where it asks kubelets.
+    /// The common name with which the API server connects to kubelets.
     static let kubeletClientName = "kube-apiserver-kubelet-client"
     /// The user name of the ingress controller.
     static let ingressControllerName = "system:martlet:ingress-controller"
 
-    /// Below `pki/`, without `.crt` and `.key`.
+    /// The path of the certificate's files relative to `pki/`, without `.crt` or `.key`.
     var path: String {
         switch self {
         case .apiServer: "apiserver"
@@ -75,7 +75,8 @@ package enum ClusterCertificate: Int, Sendable, CaseIterable {
         let node = "system:node:\(nodeName)"
         return switch self {
         case .apiServer: .init(commonName: "kube-apiserver", usages: [.server])
-        // Without any group: a node says itself where its kubelet is, and may send the server to another, or to itself.
+        // It has no group, because a node reports its own address and could direct the API server to any server, even
+        // to the API server itself.
         case .kubeletClient: .init(commonName: Self.kubeletClientName, usages: [.client])
         case .frontProxyClient: .init(commonName: Self.frontProxyName, usages: [.client])
         case .store: .init(commonName: nodeName, usages: [.server, .client])

@@ -21,8 +21,8 @@ extension ClusterIdentity {
         return tls
     }
 
-    /// Writes the administrator's kubeconfig, unless it says the same already. Contexts and whatever else others have
-    /// put into the file stay.
+    /// Writes the administrator's kubeconfig, unless it is up to date. Contexts and other entries that somebody else
+    /// added to the file are kept.
     package func writeKubeconfig() throws {
         let path = self.options.kubeconfigPath
         let own = self.kubeconfig

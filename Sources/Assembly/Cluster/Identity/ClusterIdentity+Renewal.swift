@@ -4,10 +4,9 @@ internal import KubernetesClient
 internal import Logging
 
 extension ClusterIdentity {
-    /// Compares keys, certificates and the administrator's kubeconfig with what they should be: restores lost files,
-    /// and issues anew what ends soon. New connections of servers and clients show what is new from then on.
-    /// - Returns: what the operator should know: authorities that end, and what could not be done. One failure holds up
-    ///   nothing else.
+    /// Checks the keys, the certificates and the administrator's kubeconfig. Restores lost files, and renews
+    /// certificates that expire soon. New connections of servers and clients then use the new certificates.
+    /// - Returns: warnings for the operator about expiring CAs and failed steps. One failure stops no other step.
     func tend(now: Instant) -> [String] {
         let directory = ClusterLayout(self.options).pki
         var notices: [String] = []
@@ -35,14 +34,14 @@ extension ClusterIdentity {
         return notices
     }
 
-    /// The files of all authorities and certificates, and the kubeconfig.
+    /// The paths of the files of all CAs and certificates, and of the kubeconfig.
     var paths: [String] {
         let directory = ClusterLayout(self.options).pki
         let names = ClusterCertificate.allCases.map(\.path) + ClusterAuthority.allCases.map(\.rawValue)
         return names.flatMap { ["\(directory)/\($0).crt", "\(directory)/\($0).key"] } + [self.options.kubeconfigPath]
     }
 
-    /// Issues a certificate anew, however good the one in its files is.
+    /// Issues a new certificate, even if the current one is still valid.
     func reissue(_ certificate: ClusterCertificate, now: Instant) throws {
         let path = "\(ClusterLayout(self.options).pki)/\(certificate.path)"
         let pair = try self.authority(certificate.authority).issue(self.profile(certificate, now: now), now: now)
@@ -53,21 +52,21 @@ extension ClusterIdentity {
     private func profile(_ certificate: ClusterCertificate, now: Instant) -> CertificateProfile {
         let authority = self.authority(certificate.authority)
         var profile = certificate.profile(self.options)
-        // A clock that was not set yet says nothing of the time that is left. What is made meanwhile must outlive the
-        // moment when it is set.
+        // A certificate that is issued before the clock has been set must still be valid afterwards, so it lasts as
+        // long as its CA.
         let isClockSet = now >= ClusterAuthority.clockStart
         profile.validity = isClockSet ? self.options.certificateValidity : authority.notAfter - now
-        // Valid for as long as its authority has been, as kubeadm has it: also by a clock that is set back later.
+        // As in kubeadm, validity starts with the CA's, so the certificate still works if the clock is set back.
         profile.backdate = now - authority.notBefore
         return profile
     }
 
-    /// A certificate that is good: what its files hold, what is in use, or a new one.
+    /// Returns a valid certificate with its key: the one on disk, or else the one in use, or else a new one.
     func pair(_ certificate: ClusterCertificate, inUse: KeyPair?, now: Instant) throws -> KeyPair {
         let path = "\(ClusterLayout(self.options).pki)/\(certificate.path)"
         let authority = self.authority(certificate.authority)
         let profile = self.profile(certificate, now: now)
-        // A file without the other, or one that is no text, is as good as none.
+        // If either file is missing or unreadable, the pair counts as missing.
         let saved = try? KeyPair.read(certificatePath: "\(path).crt", keyPath: "\(path).key")
         let flaw = authority.flaw(of: saved, for: profile, at: now)
         if let saved, flaw == nil { return saved }
@@ -82,7 +81,7 @@ extension ClusterIdentity {
                 metadata: [LogKey.path: "\(path).crt", "reason": "\(flaw.rawValue)"]
             )
         } catch {
-            // It is used all the same, and written once there is room.
+            // The certificate is used anyway, and a later check writes it once there is space.
             self.logger.error("failed to save certificate", metadata: [LogKey.error: "\(error)"])
         }
         return pair

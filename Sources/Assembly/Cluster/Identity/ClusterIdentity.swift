@@ -5,26 +5,26 @@ internal import Linux
 package import Logging
 package import Transport
 
-/// The cluster's authorities, keys and certificates, as they lie under `pki/`.
+/// The cluster's CAs, keys and certificates, which are stored in `pki/`.
 package struct ClusterIdentity: Sendable {
-    /// The authority that all but the store trusts.
+    /// The cluster CA, which every component except the store trusts.
     package let authority: CertificateAuthority
-    /// The store's own authority.
+    /// The store's CA.
     package let storeAuthority: CertificateAuthority
-    /// The authority of the front proxy.
+    /// The front proxy's CA.
     package let frontProxyAuthority: CertificateAuthority
-    /// Signs the tokens of service accounts.
+    /// The key that signs service account tokens.
     package let serviceAccountKey: ServiceAccountKey
     let options: ClusterOptions
     let logger: Logger
-    /// False in a process that only reads `pki/`, because another one keeps it.
+    /// False in a process that only reads `pki/`, because another process maintains it.
     private(set) var keepsFiles = true
-    /// In the order of `ClusterCertificate.allCases`.
+    /// The certificates, in the order of `ClusterCertificate.allCases`.
     private var certificates: [RenewableCertificate] = []
     /// The generation and the texts of the shared keys when they were loaded.
     private var loaded: (generation: Int, texts: [String?]) = (0, [])
 
-    /// Loads what is there, and makes what is missing or flawed.
+    /// Loads the existing keys and certificates, and creates those that are missing or invalid.
     package static func prepare(
         _ options: ClusterOptions,
         now: Instant,
@@ -48,8 +48,7 @@ package struct ClusterIdentity: Sendable {
         return identity
     }
 
-    /// The authorities, the service account key and the shared keys that they were loaded from, as texts for the
-    /// node's other processes.
+    /// The CAs, the service account key and the shared keys that they came from, as texts for the other processes.
     var keys: [String] {
         let authorities = [self.authority, self.storeAuthority, self.frontProxyAuthority]
         var texts: [String] = authorities.flatMap { [$0.certificatePEM, $0.privateKeyPEM] }
@@ -57,8 +56,8 @@ package struct ClusterIdentity: Sendable {
         return texts + self.loaded.texts.map { $0 ?? "" }
     }
 
-    /// The identity with another process's `keys`. It never writes a file: where a certificate on disk is missing or
-    /// flawed, it issues one for its own use.
+    /// Builds the identity from another process's `keys`. The result never writes a file: if a certificate on disk is
+    /// missing or invalid, it issues one in memory.
     static func following(
         _ keys: [String],
         options: ClusterOptions,
@@ -98,7 +97,7 @@ package struct ClusterIdentity: Sendable {
         try SharedKeys.textsReadAtStart(in: ClusterLayout(self.options).pki) == self.loaded.texts
     }
 
-    /// The generation of the shared keys in use. One that needs a new start counts only after it.
+    /// The generation of the shared keys in use. A generation that requires a restart counts only after that restart.
     var generationInForce: Int {
         guard let written = try? SharedKeys.generation(in: ClusterLayout(self.options).pki),
             written != self.loaded.generation, (try? self.isUpToDate()) == true

@@ -4,11 +4,11 @@ internal import Identity
 internal import Linux
 internal import Store
 
-/// The file with the keys under which a cluster's secrets lie in its store.
+/// The file with the keys that encrypt a cluster's Secrets at rest.
 package enum EncryptionKeys {
     private static let secretBytes = 32
 
-    /// Makes the file if there is none. Throws where the store holds what only a lost file can open.
+    /// Creates the file if it is missing. Throws instead if the store holds data that was encrypted with a lost file.
     static func prepare(_ path: String, for store: any KeyValueStore) async throws {
         guard try KeyFile.read(path) == nil else { return }
         if let sealed = try await EncryptionFile.firstSealed(in: store) {
@@ -45,7 +45,7 @@ package enum EncryptionKeys {
         try record.write([userPath].compactMap(\.self))
     }
 
-    /// The names of the keys and KMS plugins in an EncryptionConfiguration. Throws if the file is none.
+    /// Returns the names of the keys and KMS plugins in an EncryptionConfiguration. Throws for any other kind of file.
     static func names(in path: String) throws -> [String] {
         let flag = "--encryption-provider-config"
         let text = try RequiredFile.read(path, flag: flag)

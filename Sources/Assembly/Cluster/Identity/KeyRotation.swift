@@ -8,20 +8,22 @@ internal import KubernetesClient
 internal import Logging
 internal import Wire
 
-/// The end of a node's life because a CA bundle or the service account keys have changed.
+/// The error that restarts a node's components because a CA bundle or the service account keys have changed.
 struct AuthorityRotated: Error, CustomStringConvertible {
     var description: String { "the cluster's keys were rotated" }
 }
 
 /// Changes `SharedKeys` on all nodes of a running cluster, one generation at a time.
 ///
-/// A generation is published in a ConfigMap, sealed under a key that follows from the store's CA key, which only
-/// control planes have. Each node says in annotations what it uses, and nothing is published before all use the last.
+/// A generation is published in a ConfigMap, encrypted with a key that is derived from the store's CA key, which only
+/// control planes have. Each node reports in annotations which keys it uses, and a generation is published only when
+/// all nodes use the previous one.
 package struct KeyRotation: Sendable {
     static let configMap = ObjectKey(namespace: "kube-system", name: "martlet-keys")
-    /// The SHA-256 of the CA bundle that a node trusts, once its certificates are from the first CA in it.
+    /// The Node annotation with the SHA-256 of the CA bundle that the node trusts. It is set once the node's
+    /// certificates are signed by the first CA in that bundle.
     static let bundleAnnotation = "martlet.io/ca-bundle"
-    /// The generation of a control plane's shared keys.
+    /// The Node annotation with the generation of a control plane's shared keys.
     static let generationAnnotation = "martlet.io/keys-generation"
     private static let timeout = Duration.seconds(90)
     /// The time after which a person at a terminal is told what the command waits for.
@@ -34,7 +36,7 @@ package struct KeyRotation: Sendable {
         case storeAuthority = "store-ca"
         case serviceAccountKey = "sa-key"
 
-        /// The annotation `STAGE GENERATION`, which a stage has from its publication until it was reported as done.
+        /// The annotation that marks a stage from its publication until it is reported, as `STAGE GENERATION`.
         fileprivate var annotation: String { "martlet.io/unfinished-\(self.rawValue)" }
     }
 
@@ -57,7 +59,7 @@ package struct KeyRotation: Sendable {
             let remedy = "`martlet stop` and `martlet init` make it one, with all its objects"
             throw BootstrapError(.badOption, "this needs a cluster of `martlet init`: \(remedy)")
         }
-        // A worker is told so at once, instead of waiting for keys that it never gets.
+        // This fails at once on a worker, which would otherwise wait for keys that it never gets.
         _ = try SharedKeys(directory: ClusterLayout(options).pki)
         self.options = options
     }
@@ -116,7 +118,7 @@ package struct KeyRotation: Sendable {
         }
     }
 
-    /// The first CA of a bundle is the one that signs.
+    /// Advances a CA's rotation by one stage. The first CA in a bundle is the one that signs.
     private static func advance(
         authority: ClusterAuthority,
         in files: inout [String: String],
@@ -188,7 +190,7 @@ package struct KeyRotation: Sendable {
         var keys = current
         keys.files = files
         keys.generation = current.generation + 1
-        // The control planes do not have the new key of the store's CA before they have opened this.
+        // The current key is used, because control planes get a new store CA key only by decrypting this ConfigMap.
         let key = CertificateKey(derivedFrom: current.files["etcd/ca.key"] ?? "")
         var wanted = CoreV1.ConfigMap()
         (wanted.metadata.namespace, wanted.metadata.name) = (Self.configMap.namespace, Self.configMap.name)
@@ -210,7 +212,7 @@ package struct KeyRotation: Sendable {
         return try await self.settledKeys(from: keys.generation, otherwise: Self.afterPublishing)
     }
 
-    /// This machine's keys, once they are of that generation or a later one, and all nodes use them.
+    /// Waits until this machine's keys have at least this generation and all nodes use them, and returns them.
     private func settledKeys(
         from generation: Int = 0,
         otherwise consequence: String = "nothing was changed"
@@ -234,7 +236,7 @@ package struct KeyRotation: Sendable {
         }
     }
 
-    /// Repeats `body` until it succeeds or the time is up: API servers start anew, and the kubeconfig changes.
+    /// Retries `body` until it succeeds or times out. During a rotation, API servers restart and kubeconfigs change.
     private func repeating<Value>(otherwise consequence: String, _ body: () async throws -> Value) async throws -> Value
     {
         let clock = SystemWallClock()

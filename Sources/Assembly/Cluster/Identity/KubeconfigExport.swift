@@ -43,7 +43,7 @@ package struct KubeconfigExport {
         guard var cluster = admin.clusters[AdministratorFile.clusterName],
             var credentials = admin.users[AdministratorFile.userName]
         else { throw BootstrapError(.file, "\(options.kubeconfigPath) lacks this cluster: `martlet up` restores it") }
-        // The address in the file of a cluster of local nodes is the one that others reach, too.
+        // With local nodes, the kubeconfig already has the address that other clients use.
         let endpoint = self.server ?? (options.localNodes == nil ? options.endpoint ?? options.ownEndpoint : nil)
         cluster.server = endpoint?.url ?? cluster.server
         // The server's certificate has this name, whatever address or tunnel leads to it.

@@ -53,7 +53,7 @@ package struct NodeCertificates {
                 "there is no certificate \(name): see `martlet certs check-expiration`"
             )
         }
-        // Without its keys `prepare` would make a new CA.
+        // This throws if the CA keys are missing, in which case `prepare` would create a new CA.
         _ = try SharedKeys(directory: ClusterLayout(options).pki)
         let now = SystemWallClock().now()
         let identity = try await ClusterIdentity.prepare(options, now: now, logger: logger)

@@ -5,10 +5,10 @@ internal import KubernetesAPI
 internal import Linux
 internal import Wire
 
-/// The files below `pki/` that all control planes of a cluster have in common, and from which each issues the rest.
+/// The files in `pki/` that all control planes share. Each control plane issues its other certificates from them.
 struct SharedKeys: Hashable, Sendable {
     static let encryptionName = "encryption.yaml"
-    /// Counts the rotations, so that older keys never replace newer ones.
+    /// The file that counts the rotations, so that older keys never replace newer ones.
     private static let generationName = "generation"
     /// The files that every cluster has.
     static let requiredNames =
@@ -16,20 +16,20 @@ struct SharedKeys: Hashable, Sendable {
         + ["sa.key", Self.encryptionName]
     /// The files whose keys verify the tokens of service accounts beside `sa.key`, while that is rotated.
     static let (nextAccountKeyName, previousAccountKeyName) = ("sa-next.key", "sa-previous.pub")
-    /// The generation is the last, so that it is written when all others are.
+    /// The names of all shared files. The generation comes last, so that it is written after all the others.
     static let names: [String] = {
         let authorities = [ClusterAuthority.cluster, .store].map(\.rawValue)
         let rotating = authorities.flatMap { ["\($0)-next.crt", "\($0)-next.key", "\($0)-previous.crt"] }
         let accounts = ["sa.pub", Self.nextAccountKeyName, Self.previousAccountKeyName]
         return Self.requiredNames + rotating + accounts + [Self.generationName]
     }()
-    /// All of them in one file, while they are being written: a key and its certificate must change together.
+    /// The journal that holds all files during a write, so that a key and its certificate change together.
     private static let journalName = "shared-keys.pending"
 
     /// The texts by name.
     var files: [String: String]
 
-    /// Takes the files that `text` has; nil unless all required ones are there.
+    /// Reads each file with the closure `text`. Returns nil if a required file is missing.
     init?(_ text: (_ name: String) throws -> String?) rethrows {
         self.files = [:]
         for name in Self.names { self.files[name] = try text(name) }
@@ -49,13 +49,13 @@ struct SharedKeys: Hashable, Sendable {
         self.init { value?[$0]?.string }
     }
 
-    /// Nil unless the ConfigMap holds what `sealed(with:)` made with this key.
+    /// Decrypts the keys in a ConfigMap. Returns nil unless `sealed(with:)` produced its data with this key.
     init?(_ configMap: CoreV1.ConfigMap, sealedWith key: CertificateKey) {
         guard let text = configMap.binaryData["keys"].flatMap(key.open) else { return nil }
         self.init(json: text)
     }
 
-    /// The `binaryData` of a ConfigMap.
+    /// Encrypts the keys, and returns them as the `binaryData` of a ConfigMap.
     func sealed(with key: CertificateKey) throws -> [String: [UInt8]] {
         ["keys": try key.seal(JSONValue(self.files).text)]
     }
@@ -63,7 +63,8 @@ struct SharedKeys: Hashable, Sendable {
     /// The cluster CA's bundle.
     var authorityPEM: String { self.files["ca.crt"] ?? "" }
 
-    /// True if a `pki/` is of the same cluster, which the one key tells that no rotation changes.
+    /// True if a `pki/` directory belongs to the same cluster. It compares the front proxy's CA key, the only key that
+    /// is never rotated.
     func isOfCluster(in directory: String) -> Bool {
         let name = "\(ClusterAuthority.frontProxy.rawValue).key"
         return (try? KeyFile.read("\(directory)/\(name)")) == self.files[name]
@@ -84,7 +85,7 @@ struct SharedKeys: Hashable, Sendable {
         return try names.map { try KeyFile.read("\(directory)/\($0)") }
     }
 
-    /// Makes a `pki/` hold these files. After a crash `finishWriting` does the rest.
+    /// Writes these files into a `pki/` directory. After a crash, `finishWriting` completes the write.
     func write(to directory: String) throws {
         try Files.makeRestricted(directory)
         try KeyFile.write(JSONValue(self.files).text, to: "\(directory)/\(Self.journalName)", mode: 0o600)

@@ -18,7 +18,7 @@ struct UserAccess: Sendable {
 
     /// Checks the values of the flags.
     init(name: String, role: String?, namespace: String?, validity: String?) throws {
-        // RFC 5280 limits a common name to 64 characters. The others are not allowed in the name of a binding.
+        // RFC 5280 limits a common name to 64 characters, and the name of a binding cannot contain / or %.
         guard (1...64).contains(name.utf8.count), !name.hasPrefix("system:"),
             name.utf8.allSatisfy({ (0x21...0x7E).contains($0) && !"/%".utf8.contains($0) })
         else {

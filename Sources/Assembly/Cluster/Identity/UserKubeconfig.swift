@@ -7,8 +7,8 @@ internal import Linux
 
 /// The kubeconfig of a person who runs `martlet`, to which the cluster is added as the context `martlet-local`.
 ///
-/// The file is edited as a document, so that all that it says about other clusters stays, and with the rights of its
-/// user, so that it stays theirs. The data directory lists the files that were edited, for `martlet reset`.
+/// The file is edited as a generic document, which preserves its entries for other clusters. It is written with its
+/// user's permissions, which preserves its owner. The data directory lists the edited files for `martlet reset`.
 struct UserKubeconfig: Equatable, Sendable {
     /// The name of the context, of its cluster and of its user.
     static let contextName = "martlet-local"
@@ -41,7 +41,8 @@ struct UserKubeconfig: Equatable, Sendable {
         }
     }
 
-    /// False on a worker, and where the user has chosen a path for the administrator's kubeconfig, to manage it.
+    /// True if users get the context automatically. It is false on a worker, and if the administrator's kubeconfig has
+    /// a custom path, which means that the user manages it.
     static func isOffered(by options: ClusterOptions) -> Bool {
         !options.isWorker && options.kubeconfigPath == ClusterOptions.defaultKubeconfigPath
     }
@@ -79,7 +80,7 @@ struct UserKubeconfig: Equatable, Sendable {
         own.contexts[Self.contextName] = Kubeconfig.Context(cluster: Self.contextName, user: Self.contextName)
         let entries = try YAMLReader.value(Array(own.yaml().utf8))
         let document = try self.edit { Self.adding(entries, to: $0) }
-        // Only now, so that a reset does not complain about a file that never had the context.
+        // The file is recorded only after the edit, so that a reset does not report a file that never had the context.
         if !Self.all(in: layout).contains(self) {
             try layout.userKubeconfigs.write(layout.userKubeconfigs.lines + ["\(self.user) \(self.group) \(self.path)"])
         }
@@ -91,8 +92,8 @@ struct UserKubeconfig: Equatable, Sendable {
     /// Takes the context out again, and deletes the file if nothing else is in it.
     func remove() throws { try self.edit(Self.removingContext) }
 
-    /// The document with the cluster, the user and the context of `entries`. A new context becomes the current one; of
-    /// one that is there, the namespace that the user has chosen stays.
+    /// Returns the document with the cluster, user and context of `entries` added. A new context becomes the current
+    /// one. An existing context keeps the namespace that the user chose.
     static func adding(_ entries: JSONValue, to document: JSONObject) -> JSONObject {
         var result = document.isEmpty ? ["apiVersion": "v1", "kind": "Config"] : document
         let isNew = !(document["contexts"]?.array ?? []).contains(where: Self.isOwn)
@@ -111,7 +112,7 @@ struct UserKubeconfig: Equatable, Sendable {
         return result
     }
 
-    /// The document without the context. No other context becomes the current one: it might be that of production.
+    /// Returns the document without the context. No other context is made current, since it might be for production.
     static func removingContext(from document: JSONObject) -> JSONObject {
         var result = document
         for list in Self.lists {
@@ -127,17 +128,17 @@ struct UserKubeconfig: Equatable, Sendable {
 
     private static func isOwn(_ entry: JSONValue) -> Bool { entry["name"]?.string == Self.contextName }
 
-    /// Changes the file as its user, which for that moment is the user of the whole process. A file that is missing is
-    /// an empty document, and the other way round.
+    /// Edits the file as its user, which briefly changes the effective user of the whole process. A missing file is
+    /// read as an empty document, and an empty result deletes the file.
     @discardableResult
     private func edit(_ change: (JSONObject) -> JSONObject) throws -> JSONObject {
         let own = (user: geteuid(), group: getegid())
-        // The saved IDs are still these, so that going back cannot be refused.
+        // The saved set-user-ID and set-group-ID are unchanged, so switching back cannot fail.
         defer { _ = (seteuid(own.user), setegid(own.group)) }
         guard setegid(self.group) == 0, seteuid(self.user) == 0 else {
             throw BootstrapError(.notPermitted, "cannot act as the user \(self.user)")
         }
-        // It is renamed into place, which would replace a device such as /dev/null.
+        // The new file is renamed into place, which would replace a device such as /dev/null.
         var status = stat()
         guard stat(self.path, &status) != 0 || status.st_mode & S_IFMT == S_IFREG else {
             throw BootstrapError(.file, "it is not a regular file")

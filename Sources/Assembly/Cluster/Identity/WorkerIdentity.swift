@@ -76,7 +76,7 @@ struct WorkerIdentity: Sendable {
         try self.write(Kubeconfig(path: self.layout.kubeletKubeconfig), trusting: authorityPEM)
     }
 
-    /// The paths of the certificates that another CA has signed than the first of the bundle, which signs now.
+    /// Returns the paths of the certificates that were not signed by the current signer, the bundle's first CA.
     func outdatedCertificates(notSignedBy authorityPEM: String) -> [String] {
         guard !self.options.isInKubeadmCluster, let signer = try? PublicKeyPin.all(in: authorityPEM).first else {
             return []
@@ -86,7 +86,7 @@ struct WorkerIdentity: Sendable {
         }
     }
 
-    /// Replaces those certificates. The kubelet asks for a serving certificate itself when it finds none.
+    /// Replaces the outdated certificates. The kubelet requests a serving certificate itself when it finds none.
     func renewCertificates(notSignedBy authorityPEM: String) async throws {
         let outdated = self.outdatedCertificates(notSignedBy: authorityPEM)
         if outdated.contains(self.serverCertificatePath) { try Files.remove(self.serverCertificatePath) }
@@ -94,7 +94,7 @@ struct WorkerIdentity: Sendable {
         _ = try await self.requestClientCertificate(with: self.layout.kubeletKubeconfig)
     }
 
-    /// Gets a certificate for a new key as the user of a kubeconfig; returns a kubeconfig that shows it.
+    /// Requests a certificate for a new key with a kubeconfig's credentials, and returns a kubeconfig that uses it.
     private func requestClientCertificate(with path: String) async throws -> Kubeconfig {
         let fresh = "\(self.layout.kubeletKubeconfig).new"
         try Files.remove(fresh)
@@ -111,7 +111,7 @@ struct WorkerIdentity: Sendable {
     private func write(_ kubeconfig: Kubeconfig, trusting authorityPEM: String) throws {
         let server = "https://127.0.0.1:\(self.options.securePort)"
         var cluster = Kubeconfig.Cluster(server: server, certificateAuthorityPEM: authorityPEM)
-        // The one name that the certificates of all API servers have.
+        // This name is in the certificate of every API server.
         cluster.tlsServerName = "kubernetes"
         var kubeconfig = kubeconfig
         kubeconfig.clusters = kubeconfig.clusters.mapValues { _ in cluster }

@@ -36,8 +36,8 @@ package struct ClusterInfo {
         self.authorityPEM = authorityPEM
     }
 
-    /// Token-based discovery: reads it from a server that nothing vouches for yet, and then again over TLS that is
-    /// verified by the pinned CA. The token is not sent.
+    /// Performs token-based discovery: reads the ConfigMap without verifying the server, and then again over TLS that
+    /// is verified with the pinned CA. The token is not sent.
     static func discover(
         at endpoint: ControlPlaneEndpoint,
         token: BootstrapToken,
@@ -66,7 +66,7 @@ package struct ClusterInfo {
             }
         }
         let unverified = try await read(trust: .anyone)
-        // Only the pinned certificates: an impostor could serve them in a bundle with its own.
+        // Only the pinned certificates are trusted, because an impostor could serve them in a bundle with its own CA.
         let pinned = try PublicKeyPin.all(in: unverified.authorityPEM).filter { hashes.contains($0.hash) }
         let remedy = "run `martlet token create --print-join-command` on the control plane"
         guard !pinned.isEmpty else {

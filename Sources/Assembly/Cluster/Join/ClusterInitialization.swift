@@ -75,7 +75,7 @@ package struct ClusterInitialization {
         }
     }
 
-    /// The settings, checked against what is on the machine already.
+    /// Returns the options, after checking them against what is already on the machine.
     private static func options(_ configuration: inout ClusterConfiguration) throws -> ClusterOptions {
         guard configuration.savedRole == .single, configuration.saved.flags["--nodes"] == nil else {
             throw BootstrapError(

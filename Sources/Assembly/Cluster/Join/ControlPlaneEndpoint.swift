@@ -13,7 +13,7 @@ package struct ControlPlaneEndpoint: Hashable, Sendable, CustomStringConvertible
 }
 
 extension ControlPlaneEndpoint: ExpressibleByArgument {
-    /// Reads `HOST` or `HOST:PORT`, there with an IPv6 address in brackets; the port is 6443 by default.
+    /// Parses `HOST` or `HOST:PORT`. An IPv6 address needs brackets if a port follows. The default port is 6443.
     package init?(argument: String) {
         let text = IPAddress(argument) == nil ? argument.lowercased() : argument.asURLHost
         let colon = text.hasSuffix("]") ? nil : text.lastIndex(of: ":")

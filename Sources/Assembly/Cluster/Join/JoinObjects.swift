@@ -13,9 +13,9 @@ struct JoinObjects: Sendable {
     let endpoint: ControlPlaneEndpoint
     let authorityPEM: String
 
-    /// The steps that each make what is missing of one kind, and correct what was changed.
+    /// Returns one reconciliation pass for each kind, which creates missing objects and corrects changed ones.
     func keepers(_ informers: SharedInformers) throws -> [@Sendable () async throws -> Void] {
-        // cluster-info comes last: a node that can verify it finds all else.
+        // cluster-info comes last, so that all other objects exist by the time a node can verify it.
         try [
             Self.keeper(of: Self.clusterRoles, informers) { $0.rules = $1.rules },
             Self.keeper(of: Self.clusterRoleBindings, informers) { $0.subjects = $1.subjects },
@@ -86,7 +86,7 @@ struct JoinObjects: Sendable {
         """
     }
 
-    /// For kubelets that `kubeadm join` sets up. The API server verifies their serving certificates.
+    /// The configuration for kubelets that `kubeadm join` sets up. The API server verifies their serving certificates.
     private var kubeletConfiguration: String {
         """
         apiVersion: kubelet.config.k8s.io/v1beta1
@@ -128,7 +128,7 @@ struct JoinObjects: Sendable {
         let account = "system:serviceaccount:kube-system:\(KubeletServingApprover.name)"
         let bindings = [
             ("martlet:get-nodes", "martlet:get-nodes", Self.bootstrappers),
-            // A worker's service proxy, pod router and DNS server go by its kubelet's certificate.
+            // A worker's service proxy, pod router and DNS server authenticate with its kubelet's certificate.
             ("martlet:node-proxier", "system:node-proxier", Self.nodes),
             (Self.approver, Self.approver, RBACV1.Subject(kind: "User", name: account)),
         ]

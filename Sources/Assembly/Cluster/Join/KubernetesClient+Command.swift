@@ -37,7 +37,7 @@ extension KubernetesClient {
     }
 }
 
-/// Cancels `body` after a minute, and throws that `awaited` was waited for in vain.
+/// Runs `body`. After a minute, cancels it and throws a timeout error that names `awaited`.
 func withStepTimeout<Result: Sendable>(
     _ awaited: String,
     _ body: @escaping @Sendable () async throws -> Result

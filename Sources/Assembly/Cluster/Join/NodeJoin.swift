@@ -24,7 +24,7 @@ package struct NodeJoin {
 
     private var controlPlane: Bool { self.key != nil }
 
-    /// The things that the cluster hands to a machine with a valid token.
+    /// The configuration and keys that the cluster gives to a machine with a valid token.
     private struct Invitation: Sendable {
         var configuration: SharedConfiguration
         var keys: SharedKeys?
@@ -95,13 +95,13 @@ package struct NodeJoin {
         )
     }
 
-    /// The machine's options before it knows the cluster's.
+    /// Returns this machine's options, before those of the cluster are merged in.
     private func ownOptions(
         _ configuration: inout ClusterConfiguration,
         joining endpoint: ControlPlaneEndpoint
     ) throws -> ClusterOptions {
         configuration.forgetLostAddress()
-        // Those of an earlier join may be out of date.
+        // Shared settings that were saved by an earlier join may be out of date.
         configuration.flags = configuration.flags.filter { flag, _ in
             !Setting.scope(of: flag).isShared || configuration.isAsked(flag)
         }
@@ -127,7 +127,7 @@ package struct NodeJoin {
         flags["--kubeadm-cluster"] = shared.storeURL == nil ? "true" : nil
         if self.controlPlane {
             flags.merge(shared.controlPlaneFlags) { _, shared in shared }
-            // Each machine may keep a file in a place of its own.
+            // A path may differ between control planes, so this machine's own path is kept.
             for (flag, path) in own.flags where Setting.byFlag[flag]?.form == .path && flags[flag] != nil {
                 flags[flag] = path
             }
@@ -190,7 +190,8 @@ package struct NodeJoin {
         return former != nil && DirectoryMarker.read(in: own.dataDirectory)?.flags["--node-name"] == own.nodeName
     }
 
-    /// True if an earlier join has started the node, once that is ready; throws if it is not, or is of another kind.
+    /// True if the node of an earlier join is running, after waiting for it to be ready. Throws if it does not become
+    /// ready, or has another role or name.
     private func isRunningAlready(_ own: ClusterOptions, logger: Logger) async throws -> Bool {
         guard let process = ProcessLock.holder(path: ClusterLayout(own).pidFile) else { return false }
         let installed = try InstalledNode.options(in: own.dataDirectory)
@@ -213,7 +214,7 @@ package struct NodeJoin {
         do {
             nodes = try await client.list(CoreV1.Node.self).items
         } catch let error as StatusError where error.status.code == 403 {
-            // kubeadm lets a token ask for a name only.
+            // In a kubeadm cluster, a bootstrap token may get a Node by name, but may not list Nodes.
             nodes = [try? await client.get(CoreV1.Node.self, name: own.nodeName)].compactMap(\.self)
         }
         for node in nodes {

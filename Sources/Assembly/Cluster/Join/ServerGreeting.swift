@@ -5,16 +5,17 @@ internal import Logging
 internal import NIOCore
 internal import Transport
 
-/// An API server's answer to `GET /version`: its version, and by the Date header its clock.
+/// An API server's response to `GET /version`, which gives its version and, in the Date header, its time.
 struct ServerGreeting: Sendable {
-    /// New certificates are backdated by five minutes; a clock that is further behind finds its own not yet valid.
+    /// The maximum clock skew. New certificates are backdated by five minutes, so a node that is further behind would
+    /// consider its certificate not yet valid.
     private static let clockSkewSecondsMax: Int64 = 300
 
     let minorVersion: Int?
     /// The seconds by which this machine's clock is ahead.
     private let skewSeconds: Int64
 
-    /// Asks without verifying the server, for a wrong clock would fail that.
+    /// Queries the server without verifying its certificate, because verification would fail with a wrong clock.
     init(from endpoint: ControlPlaneEndpoint, logger: Logger) async throws {
         let configuration = endpoint.client(trust: .anyone)
         let http = try HTTPClient(endpoint: configuration.endpoint, tls: configuration.tls, logger: logger)

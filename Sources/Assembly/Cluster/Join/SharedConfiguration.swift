@@ -21,8 +21,8 @@ struct SharedConfiguration: Sendable {
         ]
     }
 
-    /// Reads it; in a cluster that kubeadm made, what corresponds to it. There DaemonSets bring the pod network and the
-    /// service proxy, and CoreDNS runs in pods.
+    /// Reads the ConfigMap, or derives the settings from `kubeadm-config` in a kubeadm cluster. In such a cluster,
+    /// DaemonSets provide the pod network and the service proxy, and CoreDNS runs in pods.
     init(_ client: KubernetesClient) async throws {
         func read(_ name: String) async throws -> [String: String] {
             try await client.get(CoreV1.ConfigMap.self, namespace: Self.key.namespace, name: name).data

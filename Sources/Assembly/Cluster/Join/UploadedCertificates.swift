@@ -10,7 +10,7 @@ enum UploadedCertificates {
 
     /// Uploads the keys for two hours, in place of earlier ones.
     static func upload(_ keys: SharedKeys, sealedWith key: CertificateKey, _ client: KubernetesClient) async throws {
-        // The Secret is collected as garbage when this token, which is good for nothing else, has expired.
+        // This token exists only to own the Secret, which is garbage-collected when the token expires.
         var lifetime = try BootstrapToken.Record(token: nil, ttl: "2h", description: "Expires kubeadm-certs.")
         (lifetime.usages, lifetime.extraGroups) = ([], [])
         let owner = try await client.create(lifetime.secret).metadata

@@ -26,7 +26,7 @@ package struct LocalCluster: Sendable {
 
         func networks() throws -> [CIDR]? { try self.nodesCIDR.map { try FamilyList.ranges($0, flag: "--nodes-cidr") } }
 
-        /// - Parameter families: the cluster's.
+        /// - Parameter families: the cluster's IP families.
         func shape(families: [IPFamily]) throws -> Shape? {
             guard let count = self.nodes else {
                 if self.controlPlanes == 1, self.nodesCIDR == nil { return nil }
@@ -65,24 +65,24 @@ package struct LocalCluster: Sendable {
             ]
         }
 
-        /// The host has the first address, the virtual IP is the second, and node N has 10 + N.
+        /// Returns the address at an index in each network. Index 1 is the host, 2 the virtual IP, and 10 + N node N.
         func addresses(_ index: Int) -> [IPAddress] { self.networks.compactMap { $0.address(at: index) } }
 
-        /// The one of the primary family.
+        /// Returns the address at an index in the network of the primary IP family.
         func address(_ index: Int) -> String { self.addresses(index).first?.description ?? "" }
     }
 
     private let options: ClusterOptions
     private let shape: Shape
 
-    /// Nil if the machine is a node itself.
+    /// Returns nil if the options describe a single node instead of a cluster of local nodes.
     init?(_ options: ClusterOptions) {
         guard let shape = options.localNodes else { return nil }
         self.options = options
         self.shape = shape
     }
 
-    /// The control planes come first.
+    /// All nodes, with the control planes first.
     var nodes: [LocalNode] { (1...self.shape.count).map(self.node) }
 
     /// Looks up a node by its name. Throws `BootstrapError` if there is none, or if the cluster has no local nodes.
@@ -130,7 +130,7 @@ package struct LocalCluster: Sendable {
         console.line("Starting a cluster of \(self.shape.count) nodes in \(FamilyList.text(self.shape.networks))")
         try await console.step("network") { try await self.makeNetwork() }
         let (first, fresh) = (self.node(1), self.nodes.filter { !$0.isSetUp })
-        // Side by side: a control plane is not ready before a quorum runs.
+        // The nodes start concurrently, because a control plane is not ready until a quorum is running.
         try await Self.each(self.nodes) { node in
             try await node.powerOn()
             if node.isSetUp { try await console.step(node.name) { try await Self.run(node) } }
@@ -159,10 +159,10 @@ package struct LocalCluster: Sendable {
         try await Self.run(node)
     }
 
-    /// Gives the pods of all nodes that are on their stop signal and grace period.
+    /// Stops the pods of all running nodes, with their stop signals and grace periods.
     func stopPods() async throws {
         try await Self.each(self.nodes.filter { $0.holder != nil && $0.isSetUp }) { node in
-            // One that is paused could not.
+            // A paused node must be resumed before it can stop its pods.
             try await node.powerOn()
             _ = try await node.martlet(["stop", "--all", "--data-dir", node.options.dataDirectory])
         }
@@ -212,7 +212,7 @@ package struct LocalCluster: Sendable {
             : ["token", "create", "--print-join-command", "--ttl", "1h", "--kubeconfig", first.options.kubeconfigPath]
         let line = try await first.martlet(asked).split(whereSeparator: \.isWhitespace).dropFirst().map(String.init)
         try await Self.each(nodes) { node in
-            // The others come from the cluster.
+            // The node gets its other flags from the cluster when it joins.
             let scopes: [Setting.Scope] = node.isControlPlane ? [.node, .controlPlane] : [.node]
             let flags = node.options.flags.filter {
                 scopes.contains(Setting.scope(of: $0.key)) && !ClusterOptions.recordedFlags.contains($0.key)
@@ -224,7 +224,7 @@ package struct LocalCluster: Sendable {
         }
     }
 
-    /// The bridge with the host's address, and NAT for what nodes send to the world.
+    /// Creates the bridge with the host's address, and the NAT rules for the nodes' outgoing traffic.
     private func makeNetwork() async throws {
         for (name, link) in try HostLinks().links where name != self.bridge {
             for network in self.shape.networks where link.networks.contains(where: { network.contains($0.address) }) {
@@ -268,7 +268,7 @@ package struct LocalCluster: Sendable {
             """
     }
 
-    /// The first control plane's kubeconfig, with the address at which the host reaches the API.
+    /// Writes a copy of the first control plane's kubeconfig, with the address at which the host reaches the API.
     private func writeKubeconfig() throws {
         let first = self.node(1).options
         var kubeconfig = try Kubeconfig(path: first.kubeconfigPath)

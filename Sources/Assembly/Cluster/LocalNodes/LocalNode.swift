@@ -34,7 +34,7 @@ package struct LocalNode: Sendable {
         return pid
     }
 
-    /// Makes the machine if it is off, lets it go on if it is paused, and connects it.
+    /// Creates the machine if it is off, resumes it if it is paused, and connects it to the bridge.
     func powerOn() async throws {
         let ip = try Program.required("ip")
         if self.holder == nil {
@@ -56,8 +56,8 @@ package struct LocalNode: Sendable {
     }
 
     private func makeNamespaces() async throws -> Int32 {
-        // The host's stub resolver is at a loopback address, which is another one here. With SIGCHLD ignored, the
-        // kernel reaps the orphans. Duplicate address detection would keep the new link's IPv6 useless for two seconds.
+        // The host's stub resolver listens on the host's loopback, which the node cannot reach. With SIGCHLD ignored,
+        // the kernel reaps orphans. Duplicate address detection would block IPv6 on the new link for two seconds.
         let script = """
             hostname \(self.name) && mount --make-rshared / || exit
             [ ! -e /run/systemd/resolve/resolv.conf ] || mount --bind /run/systemd/resolve/resolv.conf /etc/resolv.conf
@@ -101,7 +101,7 @@ package struct LocalNode: Sendable {
     /// Stops all of the machine's processes by SIGSTOP; its kernel goes on accepting connections.
     package func pause() {
         var stopped: Set<Int32> = []
-        // One may have started another meanwhile.
+        // A process may have started another one before it was stopped.
         while case let more = self.processes.subtracting(stopped), !more.isEmpty {
             for pid in more { kill(pid, SIGSTOP) }
             stopped.formUnion(more)

@@ -3,18 +3,18 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Wire
 
-/// The CustomResourceDefinitions of `policy.networking.k8s.io/v1alpha1` (`--admin-network-policy`). They have the
-/// fields of the Network Policy API's, which may take their place, but for the peer `domainNames`, which is not
+/// The CRDs of `policy.networking.k8s.io/v1alpha1` (`--admin-network-policy`). They have the same fields as those of
+/// the Network Policy API project, which may replace them. Only the peer `domainNames` is left out, because it is not
 /// enforced.
 enum AdminPolicyDefinitions {
-    /// Makes what is missing, and changes nothing that is there.
+    /// Creates the missing CRDs, and leaves existing ones unchanged.
     static func install(_ client: KubernetesClient) async throws {
         for spec in [Self.admin, Self.baseline] {
             var definition = APIExtensionsV1.CustomResourceDefinition()
             definition.spec = try .init(json: YAMLReader.value(Array(spec.utf8)).encoded)
             (definition.spec.group, definition.spec.scope) = ("policy.networking.k8s.io", "Cluster")
             definition.metadata.name = "\(definition.spec.names.plural).\(definition.spec.group)"
-            // Groups below k8s.io have to name the review of their API.
+            // A CRD in a group under k8s.io must link to its API review.
             definition.metadata.annotations = [
                 "api-approved.kubernetes.io": "https://github.com/kubernetes-sigs/network-policy-api/pull/30"
             ]
@@ -128,7 +128,7 @@ enum AdminPolicyDefinitions {
 }
 
 extension ControlPlaneNode {
-    /// Only at the start, before the node: they are the user's to replace.
+    /// Installs the CRDs if they are enabled. It runs only at startup, before the node, as the user may replace them.
     func installAdminPolicyDefinitions() async {
         guard self.options.hasAdminNetworkPolicy else { return }
         await Self.attempt(self.logger) { try await AdminPolicyDefinitions.install(self.ownClient) }

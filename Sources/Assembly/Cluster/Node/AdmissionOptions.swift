@@ -1,9 +1,9 @@
 package import APIServer
 
-/// The admission plugins of an API server, and what they are told.
+/// The admission plugins of an API server, and their configuration.
 package struct AdmissionOptions: Hashable, Sendable {
-    /// Those of `martlet up`. What the authorizer lets nodes write, the first holds to what is theirs. By external IPs,
-    /// which the second denies, whoever may write a service could take in traffic to any address (CVE-2020-8554).
+    /// The defaults of `martlet up`. NodeRestriction limits a node's writes to its own objects. DenyServiceExternalIPs
+    /// keeps those who may write a Service from intercepting traffic to any address (CVE-2020-8554).
     package static let cluster = AdmissionOptions(enabled: ["NodeRestriction", "DenyServiceExternalIPs"])
 
     /// Plugins that run beside Kubernetes' default ones.

@@ -18,9 +18,9 @@ package struct ClusterLayout: Hashable, Sendable {
     package var encryption: String { "\(self.pki)/encryption.yaml" }
     /// The store's log and state.
     package var store: String { "\(self.dataDirectory)/store" }
-    /// Images.
+    /// The image store.
     package var images: String { "\(self.dataDirectory)/images" }
-    /// Pods' volumes.
+    /// The kubelet's root directory, which holds the pods' volumes.
     package var kubelet: String { "\(self.dataDirectory)/kubelet" }
     /// The persistent volumes and snapshots of the local driver.
     var volumes: String { "\(self.dataDirectory)/volumes" }
@@ -28,7 +28,7 @@ package struct ClusterLayout: Hashable, Sendable {
     package var manifests: String { "\(self.dataDirectory)/manifests" }
     /// The network configuration that CNI plugins read.
     package var networkConfiguration: String { "\(self.dataDirectory)/cni" }
-    /// The one network in it.
+    /// The CNI configuration file of the pod network.
     var networkList: String { "\(self.networkConfiguration)/10-martlet.conflist" }
     /// A worker's kubeconfig, which names its client certificate.
     var kubeletKubeconfig: String { "\(self.pki)/kubelet.conf" }

@@ -3,13 +3,13 @@ package import Core
 
 /// The lists with one entry per IP family of the cluster, the primary family's first. None is empty.
 extension ClusterOptions {
-    /// The addresses of pods.
+    /// The pod CIDRs of the cluster.
     package var podRanges: [CIDR] { [self.podRange, self.secondPodRange].compactMap(\.self) }
 
-    /// The addresses of services.
+    /// The Service CIDRs of the cluster.
     package var serviceRanges: [CIDR] { [self.serviceRange, self.secondServiceRange].compactMap(\.self) }
 
-    /// The node's parts of the pods' addresses; the only node of a cluster has the first ones.
+    /// The node's pod CIDRs. Unless some were assigned, they are the first subnets of the cluster's pod CIDRs.
     package var nodePodRanges: [CIDR] {
         guard self.assignedPodRanges.isEmpty else { return self.assignedPodRanges }
         return self.podRanges.map { $0.subnet(at: 0, prefixLength: $0.nodeMaskSize) ?? $0 }
@@ -30,9 +30,9 @@ extension ClusterOptions {
 
     /// The address with which packets of the second family leave the machine now.
     var detectedSecondAddress: IPAddress? {
-        // A provider refuses a node that claims an address which it does not know.
+        // A cloud provider refuses a node that claims an address unknown to the provider.
         guard let range = self.secondPodRange, !self.hasCloudProvider else { return nil }
-        // A machine with a route but no address of its own would use one of the pods' bridge.
+        // A machine that has a route but no address of its own would use the address of the pods' bridge.
         return NodeAddress.address(towards: NodeAddress.elsewhere(range.family)).flatMap {
             range.contains($0) ? nil : $0
         }

@@ -6,7 +6,7 @@ internal import KubernetesAPI
 internal import Proxy
 
 extension ClusterOptions {
-    /// The flags that lead to these options, by name. Values that can be written in several ways are in one of them.
+    /// The flags that produce these options, by name. Values that have several spellings are normalized.
     package var flags: [String: String] {
         let features = Feature.allCases.filter { self.features.has($0) }.map { "\($0.rawValue)=true" }
         let always = [
@@ -53,7 +53,7 @@ extension ClusterOptions {
     /// The flags that all control planes have in common, beside `clusterWideFlags`.
     var controlPlaneFlags: [String: String] {
         var flags = self.flags.filter { Setting.scope(of: $0.key) == .allControlPlanes || $0.key == "--secure-port" }
-        // Without a load balancer or a virtual IP, each names itself.
+        // Without a load balancer or a virtual IP, each control plane uses its own address as the endpoint.
         if self.endpoint == self.ownEndpoint { flags["--control-plane-endpoint"] = nil }
         return flags.filter { Setting.isSet($0.key, to: $0.value) }
     }

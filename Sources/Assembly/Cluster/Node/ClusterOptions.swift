@@ -3,7 +3,7 @@ package import Core
 package import KubernetesAPI
 internal import Proxy
 
-/// All that can be chosen about a cluster on one machine; with other directories and ports several fit on it.
+/// All options of a cluster on one machine. Several clusters can share a machine if their directories and ports differ.
 package struct ClusterOptions: Hashable, Sendable {
     /// The path of the administrator's kubeconfig unless `--kubeconfig` names another.
     package static let defaultKubeconfigPath = "/etc/martlet/admin.kubeconfig"
@@ -23,7 +23,7 @@ package struct ClusterOptions: Hashable, Sendable {
     package var nodeName: String
     /// The node's address of the cluster's primary IP family.
     package var nodeAddress: String
-    /// Its address of the other family of a dual-stack cluster, if it has one.
+    /// The node's address of the other family in a dual-stack cluster, if it has one.
     var secondNodeAddress: IPAddress?
     /// The API server's port.
     package var securePort = 6443
@@ -35,30 +35,31 @@ package struct ClusterOptions: Hashable, Sendable {
     package var kubeletPort = 10250
     /// The ports of the service proxy's health and metrics endpoints.
     var proxyPorts = ProxyPorts()
-    /// The addresses of pods, of the primary IP family.
+    /// The cluster's pod CIDR of the primary IP family.
     package var podRange: CIDR
-    /// The addresses of services, of the primary IP family.
+    /// The Service CIDR of the primary IP family.
     package var serviceRange: CIDR
-    /// The addresses of pods of the other family, in a dual-stack cluster.
+    /// The pod CIDR of the other family, in a dual-stack cluster.
     var secondPodRange: CIDR?
-    /// The addresses of services of the other family, in a dual-stack cluster.
+    /// The Service CIDR of the other family, in a dual-stack cluster.
     var secondServiceRange: CIDR?
     /// The cluster's domain.
     package var domain = "cluster.local"
     /// True if the runtime's default seccomp profile applies to containers that specify none.
     package var seccompDefault = true
-    /// Processes and threads that one pod may have; -1 for any number.
+    /// The maximum number of processes and threads in one pod; -1 for no limit.
     package var podProcessesMax: Int64 = 4096
-    /// Terminated pods that may stay until somebody deletes them; 0 for any number. One node keeps the containers of
-    /// all, so that it is less than Kubernetes' 12,500.
+    /// The number of terminated pods to keep before the oldest are deleted; 0 for no limit. It is lower than
+    /// Kubernetes' 12,500, because a single node may hold the containers of all of them.
     package var terminatedPodThreshold = 1000
     /// The scheduler's KubeSchedulerConfiguration file; empty for the defaults.
     package var schedulerConfigPath = ""
     /// The settings of DNS, volumes, ingress and load balancers.
     var addOns = AddOns()
-    /// True if the definitions of AdminNetworkPolicies are made at the start, and nodes enforce them.
+    /// True if the AdminNetworkPolicy CRDs are installed at startup, and nodes enforce those policies.
     var hasAdminNetworkPolicy = false
-    /// True if the store is to recover from a corrupt log by discarding everything after the damage.
+    /// True if the store is to restart as a single-member cluster from its local data, after a lost quorum or a damaged
+    /// log. Everything after the damage is discarded.
     package var forcesNewCluster = false
     /// The validity period of the components' certificates; they are renewed after two thirds of it.
     package var certificateValidity = Duration.seconds(365 * 86_400)
@@ -68,9 +69,9 @@ package struct ClusterOptions: Hashable, Sendable {
     package var admission = AdmissionOptions.cluster
     /// The API server's audit logging settings; nil: no audit log.
     package var audit: APIServer.AuditConfiguration?
-    /// The flags from which these options were made, by name. Those of components are known only from here.
+    /// The flags from which these options were parsed, by name. The components' own flags are stored only here.
     var givenFlags: [String: String] = [:]
-    /// The machine's part in its cluster.
+    /// The machine's role in its cluster.
     var role = NodeRole.single
     /// The etcd cluster that takes the place of the built-in store, if any.
     var externalStore: ExternalStore?
@@ -90,7 +91,7 @@ package struct ClusterOptions: Hashable, Sendable {
     var endpoint: ControlPlaneEndpoint?
     /// True if `nodeAddress` was given, and not detected.
     var isNodeAddressFixed = false
-    /// True if `secondNodeAddress` was given. Else it is never saved: a prefix of IPv6 may be another every day.
+    /// True if `secondNodeAddress` was given. A detected one is never saved, because an IPv6 prefix may change daily.
     var isSecondNodeAddressFixed = false
     /// True if a cloud controller manager initializes the node.
     var hasCloudProvider = false
@@ -104,7 +105,7 @@ package struct ClusterOptions: Hashable, Sendable {
     var extraServerNames: [String] = []
     /// The phases of kubeadm that are left out.
     var skippedPhases: Set<InitPhase> = []
-    /// The preflight checks whose failure stops nothing, in lower case.
+    /// The preflight checks whose failures are ignored, in lower case.
     var ignoredChecks: Set<String> = []
     /// True once the store has been set up: an empty store directory is then an error, never a new cluster.
     var hasStore = false
@@ -117,7 +118,7 @@ package struct ClusterOptions: Hashable, Sendable {
     /// True if the API server's socket listens already, handed over by `martlet upgrade`.
     var inheritsListener = false
 
-    /// The usual choices for a node.
+    /// Creates the default options for a node.
     package init(nodeName: String, nodeAddress: String, podRange: CIDR, serviceRange: CIDR) {
         self.nodeName = nodeName
         self.nodeAddress = nodeAddress
@@ -131,10 +132,10 @@ package struct ClusterOptions: Hashable, Sendable {
     /// True in a cluster that other machines can join.
     var isMultiNode: Bool { self.role != .single }
 
-    /// The node's part of the pods' addresses of the primary IP family.
+    /// The node's pod CIDR of the primary IP family.
     package var nodePodRange: CIDR { self.nodePodRanges[0] }
 
-    /// The node's own address among those of its pods: the first of them.
+    /// The pods' gateway: the first address of the node's pod CIDR, which belongs to the node itself.
     package var podGateway: String {
         self.nodePodRange.address(at: 1)?.description ?? ""
     }

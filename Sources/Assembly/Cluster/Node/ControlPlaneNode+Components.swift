@@ -56,11 +56,11 @@ extension ControlPlaneNode {
         }
     }
 
-    /// The name in leader elections; nil where there can be no other candidate. One process at a time runs a node, so
-    /// that after a restart it takes its own lease over without waiting.
+    /// The identity for leader elections; nil in a single-node cluster, which needs none. It is the node's name, so a
+    /// restarted process takes over its own Lease without waiting. Only one process at a time runs a node.
     var candidate: String? { self.options.isMultiNode ? self.options.nodeName : nil }
 
-    /// Stands for election again after losing the lease, which is no failure of this control plane.
+    /// Calls `run`, and calls it again whenever it loses the leader election, which does not count as a failure.
     static func campaign(_ logger: Logger, _ run: () async throws -> Void) async throws {
         while true {
             do {

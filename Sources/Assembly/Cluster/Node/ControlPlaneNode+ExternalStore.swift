@@ -43,7 +43,8 @@ extension ControlPlaneNode {
         }
     }
 
-    /// A new cluster is told at once that etcd does not answer. One that exists waits, as it must after a power cut.
+    /// Claims the etcd for this cluster. If etcd does not answer, a new cluster fails at once, while an existing one
+    /// keeps trying, as it must after a power cut.
     private func claim(_ etcd: EtcdStore, of external: ExternalStore, logger: Logger) async throws {
         // This is the one key of a cluster that no rotation changes.
         let id = HashName.sha256(self.identity.frontProxyAuthority.privateKeyPEM)
@@ -62,7 +63,7 @@ extension ControlPlaneNode {
         }
     }
 
-    /// Stands for the Lease behind `isLeader`, until the task is cancelled.
+    /// Takes part in the election for the Lease that determines `isLeader`, until the task is cancelled.
     func campaignForLease() async throws {
         let logger = self.logger.of("leader-election")
         let elector = LeaderElector(

@@ -7,9 +7,9 @@ internal import Store
 internal import Wire
 
 extension ControlPlaneNode {
-    /// Brings back objects that were deleted or changed by hand, until the task is cancelled. The API server
-    /// looks after its own objects, the proxy after its rules, the runtime after the links of pods, and
-    /// `CertificateRenewal` after keys and the kubeconfig.
+    /// Restores objects that were deleted or changed by hand, until the task is cancelled. Other state is restored
+    /// elsewhere: the API server's objects by the API server, nftables rules by the proxy, pods' links by the runtime,
+    /// and keys and the kubeconfig by `CertificateRenewal`.
     func reconcileDefaultObjects() async throws {
         let informers = SharedInformers(self.ownClient, logger: self.logger.of("default-objects"))
         var keepers = try self.keepers(informers)
@@ -47,12 +47,13 @@ extension ControlPlaneNode {
         { if self.isLeader { try await keep() } }
     }
 
-    /// After a restore or a recovery the leader may be a control plane that is no more; its Lease need not run out.
+    /// Deletes the leader election Leases of other control planes if this is the store's only member. After a restore
+    /// or a recovery their holder may be gone, and the components need not wait for them to expire.
     func releaseLeasesOfFormerMembers() async {
         guard self.options.isMultiNode, self.store.member?.members.count == 1 else { return }
         for name in ["kube-controller-manager", "kube-scheduler"] {
             let lease = try? await self.ownClient.get(CoordinationV1.Lease.self, namespace: "kube-system", name: name)
-            // Components that run alone go by names that no node can have.
+            // The identity of a standalone component contains an underscore, which no node name does.
             guard let holder = lease?.spec.holderIdentity, holder != self.options.nodeName, !holder.contains("_") else {
                 continue
             }
@@ -109,7 +110,7 @@ extension ControlPlaneNode {
         }
     }
 
-    /// Logs a failure: the next pass tries again.
+    /// Runs `body`, and only logs its error, because the next pass tries again.
     static func attempt(_ logger: Logger, _ body: () async throws -> Void) async {
         do {
             try await body()
@@ -121,7 +122,7 @@ extension ControlPlaneNode {
 }
 
 extension CoreV1.Node {
-    /// False for another machine that has taken the name of the member's.
+    /// True if this Node has the member's address. It is false for another machine that has taken over the name.
     fileprivate func runs(_ member: Etcd.Member) -> Bool {
         self.status.addresses.contains { own in
             member.peerURLs.contains { $0.hasPrefix("https://\(own.address.asURLHost):") }
@@ -130,7 +131,7 @@ extension CoreV1.Node {
 }
 
 extension SharedInformers {
-    /// Informers on the process's clock.
+    /// Creates informers that use the process's shared clock.
     convenience init(_ client: KubernetesClient, logger: Logger) {
         self.init(client: client, clock: CoalescingClock.system, seed: .random(in: 0...UInt64.max), logger: logger)
     }

@@ -9,7 +9,7 @@ internal import Transport
 final class EmbeddedStore: Sendable {
     private let state = Mutex<(member: StoreMember?, wasOpen: Bool)>((nil, false))
 
-    /// Nil while the store starts anew.
+    /// The open member; nil while the store starts or restarts.
     var member: StoreMember? { self.state.withLock(\.member) }
 
     fileprivate var wasOpen: Bool { self.state.withLock(\.wasOpen) }
@@ -25,7 +25,7 @@ extension ControlPlaneNode {
         let member = try await self.console.step("store") { try await self.openStore() }
         self.store.set(member)
         let (peerFailure, failed) = AsyncThrowingStream.makeStream(of: Void.self)
-        // The bridge from cancellation: requests that the API server still answers need the other members.
+        // An unstructured task outlives cancellation: requests that the API server is finishing need the other members.
         let peers = Task {
             guard self.options.isMultiNode else { return }
             do { try await self.servePeers(of: member) } catch { failed.finish(throwing: error) }
@@ -77,9 +77,9 @@ extension ControlPlaneNode {
         }
         var configuration = StoreMemberConfiguration(dataDirectory: self.layout.store)
         configuration.quotaBytes = self.options.storeQuotaBytes ?? configuration.quotaBytes
-        // Once only: members may have joined by the time that the store starts anew.
+        // This applies only to the first opening, because members may have joined by the time the store restarts.
         configuration.forcesNewCluster = self.options.forcesNewCluster && !self.store.wasOpen
-        // What a process in the background is told comes last.
+        // The internal flags of a background process come last, and are not part of what the user typed.
         let typed = CommandLine.arguments.prefix { $0 != "--ready-descriptor" }
         configuration.startCommand = typed.joined(separator: " ")
         if self.options.isMultiNode { configuration.cluster = StoreClusterConfiguration(self.identity) }
@@ -120,7 +120,7 @@ extension ControlPlaneNode {
         try await StoreServer.servePeers(configuration, member: member, logger: self.logger.of("store"))
     }
 
-    /// The store for etcd's clients: at the loopback, and for other control planes at the node's address.
+    /// Serves the etcd API on the loopback address and, for other control planes, on the node's address.
     func runStoreServer(_ member: StoreMember) async throws {
         let hosts = ["127.0.0.1"] + (self.options.role == .single ? [] : [self.options.nodeAddress])
         var configuration = StoreServer.Configuration(
@@ -137,7 +137,7 @@ extension ControlPlaneNode {
 }
 
 extension StoreClusterConfiguration {
-    /// A control plane's member; as it is, the first of a new cluster.
+    /// Creates the configuration of a control plane's member. Unless it is changed, it starts a new cluster.
     init(_ identity: ClusterIdentity) {
         let (name, urls) = (identity.options.nodeName, [identity.options.storePeerURL])
         let clientURLs = [identity.options.storeClientURL]

@@ -10,7 +10,7 @@ internal import Transport
 
 /// The part of a control plane and its node that runs in this process: see `ProcessRole`.
 ///
-/// Components meet only through their protocols: each has a client and a certificate of its own, as on machines apart.
+/// Components interact only through their protocols. Each has its own client and certificate, as on separate machines.
 final class ControlPlaneNode: Sendable {
     let options: ClusterOptions
     let layout: ClusterLayout
@@ -21,9 +21,9 @@ final class ControlPlaneNode: Sendable {
     let process: NodeProcess
     let supervisor: Supervisor
     let store = EmbeddedStore()
-    /// True while this control plane holds the Lease that `campaignForLease` stands for.
+    /// True while this control plane holds the Lease that `campaignForLease` competes for.
     let holdsLease = Atomic(false)
-    /// For what the cluster does by itself, told from people in the audit log.
+    /// The client for the cluster's own maintenance. Its user name distinguishes it from people in the audit log.
     let ownClient: KubernetesClient
 
     /// Prepares keys, certificates and the kubeconfig in the API server's process. The others wait for its keys.
@@ -53,9 +53,10 @@ final class ControlPlaneNode: Sendable {
         self.ownClient = try KubernetesClient(self.identity.clientConfiguration(.reconciler), logger: logger)
     }
 
-    /// Runs the components of this process until cancelled; calls `didBecomeReady` once they serve. What ends during
-    /// the node's start is thrown. Whatever ends later starts anew, and the others go on meanwhile.
-    /// - Throws: `AuthorityRotated` when the cluster has to be made anew.
+    /// Runs the components of this process until cancelled, and calls `didBecomeReady` once they serve. If a component
+    /// ends during the node's startup, its error is thrown. One that ends later is restarted while the others keep
+    /// running.
+    /// - Throws: `AuthorityRotated` when the components must restart with rotated keys.
     func run(didBecomeReady: @escaping @Sendable () async throws -> Void) async throws {
         guard self.process.role == .api else { return try await self.runClients(didBecomeReady: didBecomeReady) }
         try await PodBridge(options: self.options).ensure()
@@ -65,7 +66,7 @@ final class ControlPlaneNode: Sendable {
                 try await self.supervise("control-plane") { try await self.runControlPlane { serves.yield() } }
             }
             group.addTask { for await _ in served { return } }
-            // That it serves: the control plane itself ends only by an error.
+            // This returns once the API server serves, because the control plane's task ends only by throwing.
             try await group.next()
             try await self.installDefaultObjects()
             await self.installAdminPolicyDefinitions()
@@ -106,7 +107,7 @@ final class ControlPlaneNode: Sendable {
         }
     }
 
-    /// Store and API server. Whichever ends, both start anew: the server sits on the store directly.
+    /// Runs the store and the API server. If either ends, both restart, because the server uses the store directly.
     private func runControlPlane(didBeginToServe: @escaping @Sendable () -> Void) async throws {
         guard let external = self.options.externalStore else {
             return try await self.withStore { try await self.serve($0, member: $0, didBeginToServe) }
@@ -125,7 +126,7 @@ final class ControlPlaneNode: Sendable {
                 try await server.bind()
                 group.addPart("API server") { try await self.withVirtualIP { try await server.run() } }
                 group.addTask { _ = try await self.readiness.report() }
-                // That there is an answer: parts end only by an error.
+                // This returns once the API server has answered, because the other task ends only by throwing.
                 try await group.next()
             }
             didBegin()
@@ -136,12 +137,13 @@ final class ControlPlaneNode: Sendable {
         }
     }
 
-    /// Holds the virtual IP, as the leader, until `body` has ended: its last answers leave from that address.
+    /// Runs `body`, and holds the virtual IP while this is the leader. The address is kept until `body` has ended,
+    /// because the last responses are sent from it.
     private func withVirtualIP(_ body: () async throws -> Void) async throws {
         guard let address = self.options.virtualIP else { return try await body() }
         let holder = VirtualIPHolder(address: address, nodeAddress: self.options.nodeAddress, clock: self.clock)
         let logger = self.logger.of("virtual-ip")
-        // The bridge from cancellation, which would take the address away first.
+        // An unstructured task outlives cancellation, which would otherwise remove the address too early.
         let holding = Task { await holder.run(logger: logger) { self.isLeader } }
         var failure: (any Error)?
         do { try await body() } catch { failure = error }

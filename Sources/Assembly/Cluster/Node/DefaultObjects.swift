@@ -4,8 +4,8 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Wire
 
-/// The bindings that say who may join the cluster, and the way in which the cluster keeps objects of its own. All else
-/// that a cluster has from its first moment comes from the API server or from an `AddOn`.
+/// The bindings that let nodes join the cluster, and the helpers that reconcile the cluster's own objects. The other
+/// default objects come from the API server or from an `AddOn`.
 enum DefaultObjects {
     static let autoupdate = "rbac.authorization.kubernetes.io/autoupdate"
 
@@ -31,9 +31,9 @@ enum DefaultObjects {
         }
     }
 
-    /// Makes an object, or corrects the one that is there. Looks before it makes: a service that is there already would
-    /// be refused for its address, not for its name.
-    /// - Parameter correct: the object as it should be; nil: it has to be made anew.
+    /// Creates an object, or corrects the existing one. It reads before it creates, because creating a Service that
+    /// already exists would fail for its cluster IP instead of with AlreadyExists.
+    /// - Parameter correct: returns the corrected object, or nil if it must be deleted and created again.
     @discardableResult
     static func keep<T: TypedMessage>(
         _ wanted: T,
@@ -51,7 +51,7 @@ enum DefaultObjects {
             }
             try await client.delete(T.self, namespace: namespace, name: name)
         } catch let error as StatusError where error.isNotFound {
-            // It is made now.
+            // The object is created below.
         }
         return try await client.create(wanted)
     }

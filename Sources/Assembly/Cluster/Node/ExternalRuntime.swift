@@ -29,7 +29,7 @@ struct ExternalRuntime: Hashable, Sendable {
             let pods = try await withStepTimeout("its answer") {
                 try await client.call(CRI.RuntimeService.listPodSandbox, CRI.ListPodSandboxRequest()).items
             }
-            // The others may need the pods of kube-system while they stop.
+            // The pods of kube-system are stopped last, because other pods may need them while they stop.
             for isSystem in [false, true] {
                 let batch = pods.filter { ($0.metadata.namespace == "kube-system") == isSystem }.map(\.id)
                 if !removes { try await Self.stopContainers(of: Set(batch), client) }

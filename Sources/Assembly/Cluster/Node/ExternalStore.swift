@@ -45,7 +45,7 @@ package struct ExternalStore: Hashable, Sendable {
         }
     }
 
-    /// The key under which a cluster says that the etcd is its own.
+    /// The etcd key that records which cluster owns the etcd.
     private static let ownerKey = Array("/martlet/cluster-id".utf8)
 
     let urls: [String]
@@ -57,7 +57,7 @@ package struct ExternalStore: Hashable, Sendable {
     /// The store's name in messages.
     var name: String { "the etcd at \(self.urls.joined(separator: ", "))" }
 
-    /// A client, whose certificate `files` follows. The caller shuts it down.
+    /// Returns a client whose certificate is reloaded by `files`. The caller must shut it down.
     func client(_ files: CertificateFiles, logger: Logger) throws -> EtcdStore {
         let endpoints = self.urls.compactMap { HTTPURL(origin: $0)?.endpoint }
         return try EtcdStore(endpoints: endpoints, tls: self.tls(files), logger: logger)
@@ -100,7 +100,7 @@ package struct ExternalStore: Hashable, Sendable {
 
     /// Marks an empty etcd as this cluster's. Two clusters with different CAs in one etcd would ruin each other.
     /// - Parameters:
-    ///   - id: a text that all control planes of the cluster have in common, and no other.
+    ///   - id: an identifier that all control planes of this cluster share, and that no other cluster has.
     ///   - isNew: false if the cluster has had objects before.
     /// - Throws: `BootstrapError` if the etcd has another cluster's objects, or has lost this one's.
     func claim(_ store: any KeyValueStore, id: String, isNew: Bool) async throws {

@@ -16,15 +16,15 @@ enum IPv6Settings {
     /// The files that `enableForwarding()` would write to now.
     static var paths: [String] { [Self.forwarding] + Self.advertisementPaths }
 
-    /// A link that forwards drops the default route that it has from a router advertisement and ignores the next ones,
-    /// unless its `accept_ra` is 2. These are the links that heed them now.
+    /// The `accept_ra` files of the links that currently accept router advertisements. Once a link forwards, it drops
+    /// the default route that it learned from them and ignores further ones, unless its `accept_ra` is 2.
     private static var advertisementPaths: [String] {
         let links = (try? HostLinks().links.filter { $0.key != "lo" && $0.value.bridge == nil }.keys.sorted()) ?? []
         return links.filter { Files.line("\(Self.directory)/\($0)/forwarding") == "0" }
             .map { "\(Self.directory)/\($0)/accept_ra" }.filter { Files.line($0) == "1" }
     }
 
-    /// Makes the machine a router that still learns its own way out as before.
+    /// Enables IPv6 forwarding, while the machine keeps learning its default route from router advertisements.
     static func enableForwarding() throws {
         guard Files.line(Self.forwarding) != "1" else { return }
         // A link may have gone meanwhile.
@@ -32,8 +32,8 @@ enum IPv6Settings {
         try Files.write(Array("1".utf8), to: Self.forwarding)
     }
 
-    /// Prepares a bridge of Martlet's. No port is believed to be a router, and its addresses need no duplicate address
-    /// detection, during whose two seconds nothing would get through.
+    /// Disables router advertisements and duplicate address detection on one of Martlet's bridges. Nothing on the
+    /// bridge is trusted as a router, and the detection would block traffic for two seconds.
     static func prepare(bridge: String) throws {
         for name in ["accept_dad", "accept_ra"] {
             let path = "\(Self.directory)/\(bridge)/\(name)"

@@ -3,8 +3,8 @@ internal import Proxy
 
 /// The kernel settings from before a cluster was set up on the machine, so that a reset can restore them.
 ///
-/// One line a setting: path, space, value. The record is in the directory for state, which a restart of the machine
-/// empties; that sets the kernel back as well.
+/// Each line has a setting's path, a space and its value. The record is in the state directory, so a reboot removes it,
+/// and also resets the kernel's settings.
 struct KernelSettingsRecord {
     let path: String
 
@@ -17,12 +17,12 @@ struct KernelSettingsRecord {
         try Files.replace(self.path, with: Array(lines.joined().utf8))
     }
 
-    /// Gives back what differs, unless another cluster on the machine needs it.
+    /// Restores the settings that have changed, unless another cluster on the machine still needs them.
     func restore() async throws {
         guard let text = Files.line(self.path), try await !Self.hasOtherCluster() else { return }
         for line in text.split(separator: "\n") {
             let parts = line.split(separator: " ", maxSplits: 1).map(String.init)
-            // The setting of a link goes with it.
+            // The setting of a link no longer exists if the link was deleted.
             guard parts.count == 2, let value = Files.line(parts[0]), value != parts[1] else { continue }
             try Files.write(Array(parts[1].utf8), to: parts[0])
         }

@@ -22,11 +22,11 @@ package enum NodeAddress {
         return mtu < Self.ipv6MTUMin ? [.ipv4] : [.ipv4, .ipv6]
     }
 
-    /// The address of the machine's first family; else 127.0.0.1.
+    /// Returns the machine's address of its first IP family, or 127.0.0.1 if it has none.
     package static func detect() -> String { Self.detect(Self.families()[0])?.description ?? "127.0.0.1" }
 
-    /// The address that packets to other machines leave with; of a machine without a way out its first that others may
-    /// reach.
+    /// Returns the source address of packets to other machines. Without a default route, returns the machine's first
+    /// global unicast address.
     static func detect(_ family: IPFamily) -> IPAddress? {
         if let address = Self.address(towards: Self.elsewhere(family)) { return address }
         let links = ((try? HostLinks())?.links ?? [:]).sorted { if_nametoindex($0.key) < if_nametoindex($1.key) }

@@ -32,7 +32,7 @@ struct NodeComponents: Sendable {
     var clock: any WallClock { self.registration.clock }
     var logger: Logger { self.registration.logger }
 
-    /// One life of the components, which ends when the node's address or pod CIDR changes. Containers outlive it.
+    /// Runs the components until the node's address or pod CIDR changes. Containers keep running after that.
     func run(didBecomeReady: @escaping @Sendable () -> Void) async throws {
         guard self.options.isMultiNode else { return try await self.serve(didBecomeReady) }
         var node = self
@@ -92,7 +92,7 @@ struct NodeComponents: Sendable {
         async let _ = events.run()
         while true {
             try await self.clock.tick(every: Self.reconcileInterval)
-            // An event is not sent twice, so it waits for an API server that has crashed to be back.
+            // An event is sent only once, so it is held back until a crashed API server is reachable again.
             guard board.hasUnannouncedCrashes, (try? await client.get(CoreV1.Node.self, name: name)) != nil else {
                 continue
             }
@@ -114,14 +114,15 @@ struct NodeComponents: Sendable {
         if self.options.isMultiNode, !self.options.hasExternalNetwork {
             all.append(("pod-router", self.runPodRouter))
         }
-        // A control plane of kubeadm's has none of the add-ons' controllers and objects.
+        // A kubeadm control plane has none of the add-ons' controllers and objects.
         for addOn in self.options.addOns.all where !self.options.isInKubeadmCluster {
             all += try await addOn.components(on: self)
         }
         return all
     }
 
-    /// A Node that was deleted and made anew may have another pod CIDR, and another node its old one.
+    /// Stops the pods and removes their bridge if the node's pod CIDR has changed. A Node that was deleted and created
+    /// again may have a new CIDR, and its old one may now belong to another node.
     private func stopPodsOfFormerRange() async throws {
         let gateways = try HostLinks().links[self.options.bridgeName]?.addresses.compactMap { IPAddress($0) } ?? []
         guard gateways.contains(where: { ip in !self.options.nodePodRanges.contains { $0.contains(ip) } }) else {
@@ -133,9 +134,9 @@ struct NodeComponents: Sendable {
         }
     }
 
-    /// Prepares the machine for the CNI plugins, and writes their configuration where it says something else.
+    /// Prepares the machine for the CNI plugins, and writes their configuration if it has changed.
     private func keepNetworkConfiguration() async throws {
-        // Before a plugin does, which would cost the machine its default route.
+        // If a CNI plugin enabled forwarding first, the machine would lose its default route.
         if self.options.hasIPv6 { try IPv6Settings.enableForwarding() }
         guard !self.options.hasExternalNetwork else { return }
         try await PodBridge(options: self.options).ensure()

@@ -2,12 +2,12 @@ internal import ArgumentParser
 internal import KubernetesAPI
 internal import Wire
 
-/// The labels and taints that a node's settings put on its Node. Pure.
+/// The labels and taints that a node's settings put on its Node. This type does no I/O.
 ///
 /// Annotations record what was put there, so that a changed setting takes effect at the next start, while labels and
 /// taints that were changed with kubectl in the meantime stay as they are.
 struct NodeMarks: Hashable, Sendable {
-    /// The flags that ask for them.
+    /// The flags that set the labels and taints.
     struct Flags: ParsableArguments {
         @Option(help: "Labels of the Node, as key=value,key=value.") var nodeLabels = ""
         @Option(help: "Taints of the Node, as key=value:effect,key:effect.") var nodeTaints = ""

@@ -9,11 +9,11 @@ struct NodeReadiness: Sendable {
     let name: String
     let client: KubernetesClient
     let clock: any WallClock
-    /// True if the node cannot be ready before somebody installs a pod network: any report then counts.
+    /// True if the node cannot be ready until somebody installs a pod network. Any report then counts as ready.
     var awaitsNetwork = false
 
-    /// The condition as the kubelet last reported it; nil where there is no node yet. Asks until there is an answer:
-    /// the server may only have begun, or the machine have slept meanwhile.
+    /// Returns the Ready condition that the kubelet last reported, or nil if the Node does not exist yet. Retries until
+    /// the API server answers, since it may just have started or the machine may have been suspended.
     func report() async throws -> CoreV1.NodeCondition? {
         while true {
             do {
@@ -26,7 +26,8 @@ struct NodeReadiness: Sendable {
         }
     }
 
-    /// The report of the kubelet before this start; returns once the next one can be told from it.
+    /// Returns the Ready condition from before this start. Waits, if necessary, until a new report would have a
+    /// different heartbeat time.
     func formerReport() async throws -> CoreV1.NodeCondition? {
         let last = try await self.report()
         // Reports have the time in whole seconds.

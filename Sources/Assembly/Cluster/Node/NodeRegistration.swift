@@ -85,7 +85,7 @@ struct NodeRegistration: Sendable {
         }
     }
 
-    /// False where nothing of Martlet's uses the pod CIDR: a CNI provider may manage addresses by itself.
+    /// False if no Martlet component uses the pod CIDR, as when a CNI provider manages addresses by itself.
     private var needsRange: Bool { !self.options.hasExternalNetwork || !self.options.skippedPhases.contains(.proxy) }
 
     /// The address from which a worker reaches the control plane now; nil if it is fixed or there is no network.
@@ -112,7 +112,7 @@ struct NodeRegistration: Sendable {
             var node = CoreV1.Node { $0.metadata.name = self.options.nodeName }
             node = self.options.marks.tainting(self.options.marks.labelling(node))
             if self.options.hasCloudProvider {
-                // The kubelet finds the Node made, and may not taint it then.
+                // The kubelet will find that the Node exists, and is not allowed to add the taint then.
                 let addresses = [self.detectedAddress ?? self.options.nodeAddress, self.secondAddress?.description]
                 node.awaitCloudProvider(providedIPs: FamilyList.text(addresses.compactMap(\.self)))
             }
@@ -148,7 +148,7 @@ extension CoreV1.Node {
     /// True if the node has asked for its deletion, and may have it.
     var isLeaving: Bool { self.metadata.annotations[NodeRegistration.leavingAnnotation] != nil && self.mayLeave }
 
-    /// False with taints of an administrator's, which a node could shed by being deleted and registering again.
+    /// False if an administrator has tainted the Node. A node could drop such taints by leaving and registering again.
     var mayLeave: Bool {
         self.spec.taints.allSatisfy { taint in
             ["node.kubernetes.io/", "node.cloudprovider.kubernetes.io/"].contains { taint.key.hasPrefix($0) }

@@ -3,9 +3,9 @@ internal import Glibc
 internal import Linux
 internal import Proxy
 
-/// The pods' bridge, where it must be there before the first pod; the CNI plugin takes it over. On a machine without a
-/// network the gateway of its pods is the node's address, where the API server and the DNS server are reached. And a
-/// bridge that the plugin makes passes no IPv6 for two seconds.
+/// Creates the pods' bridge in the cases where it must exist before the first pod; the CNI plugin then takes it over.
+/// One case is a machine without a network, where the pods' gateway is the node's address for the API server and DNS.
+/// The other is IPv6, which a bridge that the plugin creates does not pass for two seconds.
 struct PodBridge {
     let options: ClusterOptions
 
@@ -19,7 +19,7 @@ struct PodBridge {
             guard let gateway = range.address(at: 1) else { continue }
             let hasNetwork = self.options.nodeAddresses.contains { $0.family == range.family && $0 != gateway }
             if hasNetwork, range.family == .ipv4 { continue }
-            // Packets to services must have a way to go before the proxy's rules can send them elsewhere.
+            // Packets to Services need a route before the proxy's rules can redirect them.
             let routes = hasNetwork ? [] : [services]
             // The kernel drops addresses and routes of a link that goes down.
             let found = Set(try KernelRoutes.destinations(range.family, link: self.name))
@@ -37,8 +37,8 @@ struct PodBridge {
 
     private var mac: String { Self.mac(for: self.options.podGateway) }
 
-    /// A fixed MAC address for the bridge with this IP. One without changes it with every port, which neighbours notice
-    /// late.
+    /// Returns a fixed MAC address for the bridge with this IP. Without one, a bridge's MAC address changes as ports
+    /// come and go, and its neighbours are slow to notice.
     static func mac(for address: String) -> String {
         let bytes = IPAddress(address)?.bytes.suffix(4) ?? []
         return (["0a", "58"] + bytes.map { String($0, radix: 16) }).joined(separator: ":")

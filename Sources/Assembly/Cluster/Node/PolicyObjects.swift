@@ -5,7 +5,7 @@ internal import Wire
 
 /// The RBAC objects with which nodes enforce NetworkPolicies.
 struct PolicyObjects: Sendable {
-    /// Informers of the objects: one that is right in its cache costs the API server no request.
+    /// The informers for these objects. An object that is correct in the cache needs no request to the API server.
     struct Caches: Sendable {
         let role: Informer<RBACV1.ClusterRole>
         let bindings: Informer<RBACV1.ClusterRoleBinding>
@@ -64,7 +64,7 @@ struct PolicyObjects: Sendable {
             try await client.update(workers)
             return
         }
-        // The role goes first: the bindings are the reminder that there is something to delete.
+        // The role is deleted first, because the remaining bindings make a later pass retry after a failure.
         do {
             try await client.delete(RBACV1.ClusterRole.self, name: Self.formerRoleName)
         } catch let error as StatusError where error.isNotFound {
@@ -75,8 +75,8 @@ struct PolicyObjects: Sendable {
         }
     }
 
-    /// The users of the nodes that run an earlier version of Martlet, as far as they are bound now. A node writes its
-    /// own annotations, so the result must never grow: no node regains the right by claiming to be old.
+    /// Returns the users of the nodes that run an earlier version of Martlet and are still bound to the role. A node
+    /// writes its own annotations, so the result must never grow: no node may regain the right by claiming to be old.
     static func notUpgraded(among nodes: [CoreV1.Node], boundAs subjects: [RBACV1.Subject]) -> [RBACV1.Subject] {
         let bound = Set(subjects)
         return nodes.map(\.metadata)

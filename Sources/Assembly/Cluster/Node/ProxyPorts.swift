@@ -3,7 +3,7 @@ internal import Proxy
 
 /// The ports at which the service proxy serves kube-proxy's health and metrics endpoints; nil for none.
 struct ProxyPorts: Hashable, Sendable {
-    /// The flags that choose them.
+    /// The flags that set these ports.
     struct Flags: ParsableArguments {
         @Option(help: "Port of the service proxy's /healthz, or 0; by default 10256 if the kubelet has its usual port.")
         var proxyHealthzPort: UInt16?
@@ -11,7 +11,7 @@ struct ProxyPorts: Hashable, Sendable {
         var proxyMetricsPort: UInt16?
 
         func ports(in options: ClusterOptions) -> ProxyPorts {
-            // A cluster with other ports is a second one on its machine.
+            // A non-default kubelet port suggests a second cluster on the machine, which must leave these ports free.
             let standard = options.kubeletPort == 10250 ? ProxyConfiguration.standardPorts : nil
             let (health, metrics) = (
                 self.proxyHealthzPort ?? standard?.health, self.proxyMetricsPort ?? standard?.metrics

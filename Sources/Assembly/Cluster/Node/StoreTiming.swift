@@ -2,8 +2,8 @@ package import Store
 
 /// The Raft timing of a store with several members, as etcd's `--heartbeat-interval` and `--election-timeout` give it.
 package struct StoreTiming: Hashable, Sendable {
-    /// A control plane's default, which finds a new leader within 0.6 to 1.2 seconds. That is quicker than etcd's, and
-    /// safe because with pre-vote a member that was merely slow disturbs nobody.
+    /// A control plane's default, which elects a new leader within 0.6 to 1.2 seconds. That is quicker than etcd's
+    /// default. It is safe because pre-vote keeps a member that was merely slow from disrupting the others.
     static let cluster = StoreTiming()
     /// The longest election timeout that etcd accepts.
     private static let electionMillisecondsMax = 50_000

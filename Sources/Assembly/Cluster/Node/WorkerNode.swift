@@ -6,8 +6,8 @@ internal import KubernetesClient
 internal import Logging
 internal import Wire
 
-/// A node without a control plane, in this process. All its components go by the kubelet's client certificate, and
-/// through the node's `APIServerBalancer`.
+/// A node without a control plane, running in this process. All its components authenticate with the kubelet's client
+/// certificate, and connect through the node's `APIServerBalancer`.
 struct WorkerNode: Sendable {
     let options: ClusterOptions
     let supervisor: Supervisor
@@ -18,7 +18,7 @@ struct WorkerNode: Sendable {
     private var layout: ClusterLayout { ClusterLayout(self.options) }
     private var identity: WorkerIdentity { WorkerIdentity(options: self.options, logger: self.logger) }
 
-    /// Runs the node until cancelled; calls `didBecomeReady` once. Whatever ends before that is thrown.
+    /// Runs the node until cancelled, and calls `didBecomeReady` once. Throws if a component ends before that.
     func run(didBecomeReady: @escaping @Sendable () async throws -> Void) async throws {
         try KernelSettingsRecord(path: self.layout.kernelSettings).note(withIPv6: self.options.hasIPv6)
         let balancer = APIServerBalancer(self.options, clock: self.clock, logger: self.logger.of("balancer"))
@@ -46,7 +46,7 @@ struct WorkerNode: Sendable {
         }
     }
 
-    /// One life of the node, with one CA bundle.
+    /// Runs the node's components with the current CA bundle, until they fail or the CA is rotated.
     private func connect(
         through balancer: APIServerBalancer,
         didBecomeReady: @escaping @Sendable () -> Void
@@ -58,7 +58,7 @@ struct WorkerNode: Sendable {
         do {
             try await withThrowingTaskGroup(of: Void.self) { group in
                 group.addPart("node") { try await node.run(didBecomeReady: didBecomeReady) }
-                // There a node may read neither the API servers' endpoints nor a configuration of Martlet's.
+                // In a kubeadm cluster, a node may read neither the API servers' endpoints nor `martlet-config`.
                 if !self.options.isInKubeadmCluster {
                     group.addPart("control plane") {
                         try await self.follow(credentials.client, balancer: balancer, authorityPEM: authorityPEM)
@@ -87,7 +87,7 @@ struct WorkerNode: Sendable {
                 configuration.certificateDirectory = self.layout.pki
                 // kubeadm's clusters approve no serving certificates, and verify none.
                 configuration.requestsServerCertificate = !self.options.isInKubeadmCluster
-                // Whoever deletes a worker means it to go.
+                // Deleting a worker's Node is meant to remove the worker, so the kubelet must not recreate it.
                 configuration.restoresDeletedNode = false
                 return try Kubelet(
                     configuration: configuration,
@@ -99,7 +99,7 @@ struct WorkerNode: Sendable {
         )
     }
 
-    /// Tells the balancer of the API servers; throws when the CA was rotated.
+    /// Keeps the balancer's list of API servers up to date. Throws `AuthorityRotated` when the CA has been rotated.
     private func follow(_ client: KubernetesClient, balancer: APIServerBalancer, authorityPEM: String) async throws {
         let informers = SharedInformers(client, logger: self.logger)
         let servers = ObjectKey(namespace: "default", name: "kubernetes")
@@ -114,7 +114,7 @@ struct WorkerNode: Sendable {
                 try self.identity.trust(bundle)
                 throw AuthorityRotated()
             }
-            // The signer may have been one that had not heard of the rotation yet.
+            // A control plane that had not yet received the rotated CA may have signed the certificates.
             if !self.identity.outdatedCertificates(notSignedBy: authorityPEM).isEmpty { throw AuthorityRotated() }
         }
     }

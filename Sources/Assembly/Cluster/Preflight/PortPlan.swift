@@ -2,7 +2,7 @@ internal import Linux
 
 /// The ports at which a cluster listens, each with the flag that chooses it.
 struct PortPlan {
-    /// One of them.
+    /// A port, with its listen address and the flag that sets it.
     struct Port {
         var flag: String
         var host: String
@@ -11,7 +11,7 @@ struct PortPlan {
     }
 
     let ports: [Port]
-    /// The address that the pods' bridge brings, on a machine without another (`PodBridge`).
+    /// The pods' gateway. A machine without another address gets it only later, from `PodBridge`.
     private let gateway: String
 
     init(_ options: ClusterOptions) {
@@ -43,7 +43,7 @@ struct PortPlan {
     }
 
     /// The problem with each unusable port, and its remedy.
-    /// - Parameter problem: why nobody can listen at a port.
+    /// - Parameter problem: returns the reason why a port cannot be used, or nil if it can.
     func problems(_ problem: (PortCheck.Transport, _ host: String, _ port: Int) -> PortCheck.Problem?) -> [String] {
         var problems: [String] = []
         var flags: [Int: String] = [:]

@@ -7,7 +7,7 @@ internal import Runtime
 internal import Scheduler
 internal import Transport
 
-/// Looks, before anything starts, at all that a cluster needs of its machine, and names what is missing.
+/// Checks before anything starts that the machine has all that a cluster needs, and reports what is missing.
 struct Preflight {
     private static let closingTime = Duration.seconds(1)
 
@@ -31,17 +31,17 @@ struct Preflight {
     /// True if the cluster on this machine is about to be replaced, so that its flags do not count.
     var replacesCluster = false
 
-    /// Refuses what cannot work before anything is written, and takes the cluster's directories.
+    /// Runs the checks before anything is written, and then claims the cluster's directories.
     func checkAndClaim() async throws {
         try await self.check()
         for directory in OwnedDirectory.all(self.options) { try directory.claim(flags: self.options.flags) }
     }
 
-    /// Throws one error for all that is missing.
+    /// Runs all checks, and throws a single error that lists every problem.
     func check() async throws {
         var lines = ""
         for check in Check.allCases {
-            // kubeadm's names may go on, as in Port-6443.
+            // kubeadm's check names may have a suffix, as in Port-6443.
             let ignored = self.options.ignoredChecks.map { $0.prefix { $0 != "-" } }
             guard !ignored.contains("all"), !ignored.contains(check.rawValue.lowercased()[...]) else { continue }
             let name = self.options.role == .single ? "" : "[\(check.rawValue)] "
@@ -58,7 +58,8 @@ struct Preflight {
         if !self.replacesCluster { try self.options.checkFitsExistingCluster() }
     }
 
-    /// The checks of a machine that is about to become a node of several; a later start does without them.
+    /// Runs the additional checks for a machine that is about to join or create a multi-node cluster, and adds their
+    /// problems to `found`. Later starts skip these checks.
     mutating func addFirstStartChecks() async throws {
         if let host = self.options.endpoint?.host, (try? await NameLookups.shared.addresses(of: host)) == nil {
             self.found[.nameResolution] = ["\(host) does not resolve: add it to DNS or to /etc/hosts"]
@@ -86,7 +87,8 @@ struct Preflight {
         NameRules.dnsSubdomain(self.options.nodeName).map { "--node-name \(self.options.nodeName): \($0)" }
     }
 
-    /// The kernel cannot put the writable layers of containers on an overlay, such as the root of a CI container.
+    /// Returns a problem if the data directory is on an overlay file system, such as the root of a CI container. The
+    /// kernel cannot put the writable layers of containers there.
     private func overlayProblem() throws -> String? {
         let place = OwnedDirectory.data(self.options).place + "/"
         let above = try LinuxSystemCalls().mountTable().entries.filter {
@@ -136,7 +138,7 @@ struct Preflight {
         }
     }
 
-    /// Ports of a cluster that was killed a moment ago may still be about to close.
+    /// Checks the ports, and retries briefly, because those of a cluster that was just killed may still be open.
     private func portProblems() async throws -> [String] {
         let plan = PortPlan(self.options)
         let clock = SystemWallClock()
@@ -176,7 +178,7 @@ struct Preflight {
 extension Preflight {
     /// The room that a new store needs on its disk.
     struct StoreRoom: Sendable {
-        /// Two segments of the store's log, and something for all else.
+        /// The minimum free space: two segments of the store's log, plus a margin for its other files.
         private static let bytesMin: UInt64 = 64 << 20
 
         /// The store's directory.
@@ -187,7 +189,7 @@ extension Preflight {
         func problem() throws -> String? {
             guard !Files.exists("\(self.path)/identity") else { return nil }
             var place = self.path
-            // It may still have to be made.
+            // The directory may not exist yet, so its nearest existing parent is checked.
             while !Files.exists(place), place != "/" { place = Files.parent(place) }
             let free = try LinuxSystemCalls().usage(ofFileSystemAt: place).availableBytes
             guard free < Self.bytesMin else { return nil }

@@ -13,7 +13,7 @@ struct BackgroundProcess {
 
     let layout: ClusterLayout
     let console: Console
-    /// Another program to start than this one.
+    /// The path of the program to start; nil for this program.
     var program: String?
     /// The API server's socket, for the new process to take over.
     var listener: Descriptor?
@@ -58,9 +58,9 @@ struct BackgroundProcess {
     private func spawn(_ arguments: [String], report: Descriptor) throws -> pid_t {
         var arguments = [self.program ?? CommandLine.arguments.first ?? "martlet"] + arguments
         arguments += ["--ready-descriptor", "\(ReadyReport.descriptor)"]
-        // Another program may be of a version that takes the lock itself.
+        // Another program may be an earlier version that takes the lock itself.
         let lock = self.program == nil ? try ProcessLock(path: self.layout.pidFile) : nil
-        // Above the numbers that the new process is given, so that no dup2 closes one before its turn.
+        // The copies get numbers above the target numbers, so that no dup2 overwrites one that is still needed.
         let handedOn = [
             (self.listener, Self.listenerDescriptor, "--listener-descriptor"),
             (lock?.descriptor, Self.lockDescriptor, "--lock-descriptor"),
@@ -88,13 +88,13 @@ struct BackgroundProcess {
         var attributes = posix_spawnattr_t()
         posix_spawnattr_init(&attributes)
         defer { posix_spawnattr_destroy(&attributes) }
-        // POSIX_SPAWN_SETSID: the terminal's end is not the cluster's.
+        // 0x80 is POSIX_SPAWN_SETSID, so that closing the terminal does not end the cluster.
         posix_spawnattr_setflags(&attributes, 0x80)
         var pointers: [UnsafeMutablePointer<CChar>?] = arguments.map { strdup($0) }
         defer { for pointer in pointers { free(pointer) } }
         pointers.append(nil)
         var child: pid_t = 0
-        // By its own path where that still exists, so that the process has the program's name.
+        // The real path is used if it still exists, so that the process gets the program's name.
         let own = Files.linkTarget(Program.ownPath).flatMap { Files.exists($0) ? $0 : nil } ?? Program.ownPath
         let result = posix_spawn(&child, self.program ?? own, &actions, &attributes, pointers, environ)
         guard result == 0 else {

@@ -1,6 +1,6 @@
 internal import Core
 
-/// Decides when a component that ended starts anew, and whether it is well. Pure.
+/// Decides when a component that has ended is restarted, and whether it is healthy. It does no I/O.
 struct ComponentLife {
     /// The uptime after which a component that failed counts as healthy again.
     static let steadyTime = Duration.seconds(10)
@@ -19,7 +19,7 @@ struct ComponentLife {
         self.startedAt = now
     }
 
-    /// The component ended; returns how long to wait before it starts anew.
+    /// Records that the component has ended, and returns how long to wait before restarting it.
     mutating func ended(_ cause: any Error, now: Instant) -> Duration {
         if self.isSteady(now: now) { self.nextPause = Self.pause.first }
         self.startedAt = nil

@@ -5,8 +5,8 @@ internal import Signals
 
 /// Runs something until it fails, or is cancelled by SIGTERM or SIGINT.
 package enum ComponentRun {
-    /// Runs one component, alone in its process, until a signal. One that ends in its first seconds ends the process;
-    /// later it starts anew.
+    /// Runs a standalone component until a signal arrives. If the component ends in its first seconds, the process
+    /// ends. If it ends later, it is restarted.
     /// - Parameter certificates: the certificate files that are reloaded meanwhile.
     package static func supervised(
         _ name: String,

@@ -2,7 +2,7 @@ internal import Core
 internal import Glibc
 internal import Synchronization
 
-/// The terminal: steps with their times, each line written whole. State: `Mutex`.
+/// Prints messages and timed steps to the terminal, one whole line at a time. State: `Mutex`.
 package final class Console: Sendable {
     private static let clock = SystemWallClock()
 
@@ -10,8 +10,8 @@ package final class Console: Sendable {
     private let lock = Mutex(())
     private let output: Int32
 
-    /// A console whose time begins now.
-    /// - Parameter standardError: true for remarks of a command whose standard output is a file's content.
+    /// Creates a console, and starts measuring `elapsed`.
+    /// - Parameter standardError: true to write to standard error, for commands that print a file to standard output.
     package init(standardError: Bool = false) { self.output = standardError ? STDERR_FILENO : STDOUT_FILENO }
 
     /// Runs a step, and says how long it took.
@@ -22,7 +22,7 @@ package final class Console: Sendable {
             self.line("  ✓ \(Self.padded(name)) \(Self.text(Self.clock.steady() - begin))")
             return result
         } catch {
-            // The step that failed beside this one says why.
+            // A step is cancelled when a concurrent one fails, and that one prints the error.
             if error is CancellationError { throw error }
             self.line("  ✗ \(Self.padded(name)) \(error)")
             throw error

@@ -32,7 +32,7 @@ struct ForegroundCluster {
         for remark in self.configuration.remarks { self.console.line("Note: \(remark)") }
         self.options.backupSchedule?.warnOfUnusableKey(on: self.console)
         let board = try ProcessBoard()
-        // Made before the forks, so that the ticks of all processes fall on the same moments.
+        // The clock is created before the forks, so that the timers of all processes fire together.
         let clock = CoalescingClock.system
         var (options, listener) = (self.options, self.listener)
         try ProcessSupervisor(options, board: board, logger: self.logger).run { role in
@@ -40,7 +40,7 @@ struct ForegroundCluster {
             let process = NodeProcess(role: role, board: board, console: self.console, logger: self.logger)
             AsyncMain.run { [options] in try await process.run(options, clock: clock) }
         } didFork: { _ in
-            // Both are for the first API server alone, which is forked first.
+            // The listener and --force-new-cluster apply only to the first API server process, which is forked first.
             if let number = listener.take() { close(number) }
             options.forcesNewCluster = false
         } didBecomeReady: {
@@ -59,7 +59,7 @@ struct ForegroundCluster {
         if self.options.isWorker {
             self.console.line(ready + "`kubectl get nodes` on the control plane shows this node")
         } else {
-            // In a process of its own, because it changes its user and reads a file of that user's.
+            // This runs in a separate process, because it switches to the invoking user and reads that user's file.
             try? ForkedProcess.run { [options, console] in console.line(ready + UserKubeconfig.offer(options)) }
         }
         if self.options.hasExternalNetwork {
@@ -73,14 +73,14 @@ struct ForegroundCluster {
 }
 
 extension ForegroundCluster {
-    /// The control group of the cluster's own processes. The kernel weighs it as one beside each of the machine's other
-    /// groups, so that the cluster gets its part of the processors however many programs are busy elsewhere: as systemd
-    /// does with Kubernetes' kubelet and runtime, which are services.
+    /// The cgroup of the cluster's own processes. The kernel gives it the same weight as each of the machine's other
+    /// cgroups, so the cluster gets its share of CPU however many other programs are busy. systemd does the same for
+    /// Kubernetes' kubelet and runtime by running them as services.
     enum SystemCgroup {
-        /// Puts this process, and what it starts, into the group. Where there are no control groups, or none can be
-        /// made, things stay as they are.
+        /// Moves this process, and so its future children, into the cgroup. Does nothing if the machine has no cgroups,
+        /// or if the cgroup cannot be created.
         static func join(_ name: String) {
-            // A service has a group of its own, by which systemd knows it.
+            // A systemd service must stay in its own cgroup, by which systemd tracks it.
             let own = Files.line("/proc/self/cgroup") ?? ""
             guard !own.split(separator: "\n").contains(where: { $0.hasSuffix(".service") }),
                 let mounts = try? LinuxSystemCalls().mountTable(),

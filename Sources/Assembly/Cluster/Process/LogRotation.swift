@@ -2,14 +2,14 @@ internal import Core
 internal import Glibc
 internal import Linux
 
-/// Keeps the log of a cluster in the background small: what has grown too large is set aside as `martlet.log.1`, in the
-/// place of what was there. The supervisor does that, and the other processes follow it to the new file.
+/// Limits the size of a background cluster's log. When the log is too large, the supervisor renames it to
+/// `martlet.log.1`, replacing any earlier one, and the other processes switch to the new file.
 struct LogRotation: Sendable {
     static let mode: mode_t = 0o640
     static let interval = Duration.seconds(5)
 
     let path: String
-    /// As much as the kubelet lets a container's log have.
+    /// The size at which the log is rotated, which is the kubelet's default for container logs.
     var sizeBytesMax: Int64 = 10 << 20
     /// The descriptors through which the process writes its log.
     var outputs: [Int32] = [STDOUT_FILENO, STDERR_FILENO]
@@ -18,18 +18,18 @@ struct LogRotation: Sendable {
     func follow(clock: any WallClock) async throws {
         while true {
             try await clock.tick(every: Self.interval)
-            // On a full disk it is tried again.
+            // Errors such as a full disk are ignored, because the next tick tries again.
             try? self.reopenIfRotated()
         }
     }
 
-    /// Begins a new file where the log is too large. Does nothing where the process writes elsewhere.
+    /// Rotates the log if it is too large. Does nothing if the process writes its output elsewhere.
     func rotateIfLarge() throws {
         if self.outputSize(at: self.path) ?? 0 > self.sizeBytesMax { try Files.rename(self.path, to: self.path + ".1") }
         try self.reopenIfRotated()
     }
 
-    /// Goes on in the new file if the one that this process writes to has been set aside.
+    /// Switches to the new file if the one that this process writes to has been rotated.
     func reopenIfRotated() throws {
         guard self.outputSize(at: self.path + ".1") != nil else { return }
         let fresh = try Descriptor(path: self.path, [.writeOnly, .create, .append], mode: Self.mode)

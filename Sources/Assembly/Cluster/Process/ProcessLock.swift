@@ -2,8 +2,8 @@ internal import Core
 internal import Glibc
 internal import Linux
 
-/// A file that one process holds locked as long as it lives; it says who holds it. The kernel releases it, however the
-/// process ends, so that a stale file never stops a start. Whoever can open the file can lock it: only its owner may.
+/// A PID file that a process keeps locked while it runs. The kernel releases the lock however the process ends, so a
+/// stale file never prevents a start. Only the file's owner may open it, because anyone who can open it can lock it.
 ///
 /// A command takes the lock before it starts the node's process and hands it on, so that the node counts as running
 /// from its first moment, also when the command is killed.
@@ -19,10 +19,10 @@ struct ProcessLock {
         let number = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0o600)
         guard number >= 0 else { throw SyscallError(call: "open", object: path, errno: errno) }
         let descriptor = Descriptor(takingOwnership: number)
-        // Of an earlier version it is open to all.
+        // Earlier versions made the file readable by everyone.
         fchmod(number, 0o600)
         while flock(number, LOCK_EX | LOCK_NB) != 0 {
-            // A lock that can be shared is only that of `holder(path:)`, which lets go at once.
+            // If a shared lock succeeds, the conflict was only with `holder(path:)`, which unlocks at once.
             guard flock(number, LOCK_SH | LOCK_NB) == 0 else {
                 throw BootstrapError(.process, "another process has begun to run this cluster")
             }

@@ -25,7 +25,7 @@ package enum ProcessTree {
 
     private static var all: [Int32] { ((try? Files.names(in: "/proc")) ?? []).compactMap { Int32($0) } }
 
-    /// Field 4 of the process's state, which follows its name in brackets.
+    /// Returns the parent's PID. It is field 4 of /proc/PID/stat, after the process's name in parentheses.
     private static func parent(of pid: Int32) -> Int32? {
         guard let text = Files.line("/proc/\(pid)/stat"), let end = text.lastIndex(of: ")") else { return nil }
         let fields = text[end...].split(separator: " ")

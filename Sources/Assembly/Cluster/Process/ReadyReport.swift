@@ -8,7 +8,7 @@ enum ReadyReport {
     static let descriptor: Int32 = 3
     private static let word = Array("ready\n".utf8)
 
-    /// Says that the cluster is ready. Whoever waited may be gone.
+    /// Reports that the cluster is ready. Errors are ignored, because the waiting process may have exited.
     static func send(to pipe: Descriptor) { try? pipe.writeAll(Self.word) }
 
     /// True if the cluster has reported readiness; for a non-blocking pipe.

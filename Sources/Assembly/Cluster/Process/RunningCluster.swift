@@ -7,7 +7,7 @@ internal import Logging
 internal import NIOCore
 internal import Transport
 
-/// A cluster that another process runs: whether it is as this call wants it, and whether it is well.
+/// Checks whether a cluster that another process runs has the requested settings and is ready.
 struct RunningCluster {
     /// Timeout for a newly started cluster to become ready.
     private static let timeout = Duration.seconds(20)
@@ -25,7 +25,8 @@ struct RunningCluster {
     let process: Int32
     let logger: Logger
 
-    /// The answer to a start that finds it ready. After a new build, "nothing to do" would hide that the old one runs.
+    /// The message for a start that finds the cluster ready. It says if the cluster runs another executable, because
+    /// after a new build "nothing to do" would hide that the old one is still running.
     var summary: String {
         let state = "The cluster is running already (process \(self.process)) and ready"
         guard let running = Files.identity(of: "/proc/\(self.process)/exe"),
@@ -34,14 +35,14 @@ struct RunningCluster {
         return "\(state), but from another executable than this one.\nTo change over, \(Self.restart)."
     }
 
-    /// Waits until the cluster is ready. Throws what is not as it was asked for, with what to do.
+    /// Waits until the cluster is ready. Throws an error with advice if its flags differ or it does not become ready.
     /// - Parameter changed: the flags that the command line or a change in the configuration file asks for.
     /// - Returns: false when its process has ended meanwhile.
     func becomesReady(changed: Set<String>) async throws -> Bool {
         let running = DirectoryMarker.read(in: self.options.stateDirectory)?.flags ?? [:]
         let differences = Self.differences(asked: self.options.flags, running: running, among: changed)
         guard differences.isEmpty else {
-            // No restart would help with this one.
+            // The Service CIDR can never change, so the error must not suggest a restart.
             if differences.contains(where: { $0.hasPrefix("--service-cidr") }) {
                 try self.options.checkUnchanged(["--service-cidr"])
             }
@@ -95,7 +96,7 @@ struct RunningCluster {
         }
     }
 
-    /// The first failing check of `/readyz`, in its own words.
+    /// Returns the first failing check of `/readyz`, with the API server's message.
     private func failedCheck(_ configuration: ClientConfiguration) async throws -> Problem? {
         let http = try HTTPClient(endpoint: configuration.endpoint, tls: configuration.tls, logger: self.logger)
         let problem = await Self.result { () -> Problem? in

@@ -2,14 +2,14 @@ internal import Core
 internal import Logging
 internal import Synchronization
 
-/// Keeps components running: one that ends unasked, by an error or by returning, starts anew after a pause that grows
-/// while it fails. During the start its end is thrown instead: who starts it is there to mend the cause.
+/// Keeps components running. A component that throws or returns is restarted after a pause, which grows with repeated
+/// failures. During startup the error is thrown instead, because the user who started the node can fix the cause.
 ///
 /// State: `Mutex`.
 final class Supervisor: Sendable {
     private struct State {
         var lives: [String: ComponentLife] = [:]
-        /// Nil: until `didStart()`.
+        /// The time at which startup ends; nil if it lasts until `didStart()` is called.
         var startEnds: Instant?
     }
 
@@ -18,9 +18,9 @@ final class Supervisor: Sendable {
     private let state: Mutex<State>
 
     /// - Parameters:
-    ///   - startTime: how long the start takes; nil: until `didStart()`.
-    ///   - process: the place where a node's other processes see the components' health. The start is then over with
-    ///     that of the whole node, at the latest.
+    ///   - startTime: the duration of startup; nil if it lasts until `didStart()` is called.
+    ///   - process: the board on which a node's other processes see the components' health. If it is given, startup
+    ///     ends at the latest when the whole node has started.
     init(
         startTime: Duration? = nil,
         sharing process: (board: ProcessBoard, role: ProcessRole)? = nil,
@@ -34,7 +34,7 @@ final class Supervisor: Sendable {
     /// The board that this process shares with the others of its node; nil for a component that runs alone.
     var board: ProcessBoard? { self.process?.board }
 
-    /// All is started.
+    /// Ends the startup phase. From now on, components that end are restarted.
     func didStart() {
         self.state.withLock { $0.startEnds = self.clock.steady() }
     }
@@ -55,8 +55,8 @@ final class Supervisor: Sendable {
         }
     }
 
-    /// Runs a node's lives until cancelled. The start is over, and `didBecomeReady` called, when the first says that it
-    /// is ready.
+    /// Runs `life`, and restarts it whenever it ends, until cancelled. When it first reports that it is ready, startup
+    /// ends and `didBecomeReady` is called.
     func runNode(
         logger: Logger,
         didBecomeReady: @escaping @Sendable () async throws -> Void,

@@ -50,13 +50,13 @@ package struct ClusterTeardown {
         withExtendedLifetime(lock) {}
     }
 
-    /// Removes the cluster from the machine (`martlet reset`). Volumes that hold data stay unless they are to go too.
+    /// Removes the cluster from the machine (`martlet reset`). Volumes with data stay unless `deletingVolumes` is true.
     package func reset(deletingVolumes: Bool) async throws {
         let layout = ClusterLayout(self.options)
         try await self.endProcesses(layout)
         let lock = Self.lock(layout)
         try await self.console.step("containers") {
-            // A start that has failed saves nothing, and the runtime's pods are then somebody else's.
+            // A failed start saves no flags, and the external runtime's pods then belong to somebody else.
             if SavedFlags(dataDirectory: self.options.dataDirectory).flags["--container-runtime-endpoint"] != nil {
                 try await self.installed?.externalRuntime?.stopPods(removes: true, logger: self.logger)
             }
@@ -80,7 +80,7 @@ package struct ClusterTeardown {
 
     private func restoreHost(_ layout: ClusterLayout) async throws {
         try await self.console.step("rules") {
-            // That of `ip` is an earlier version's.
+            // Earlier versions had their table in the family `ip`.
             for family in [NftTable.Family.inet, .ip] {
                 try await NftClient().remove(table: self.options.tableName, family: family)
             }
@@ -171,7 +171,7 @@ package struct ClusterTeardown {
         }
         try KubeletLink(self.options)?.remove()
         let flags = "--data-dir \(self.options.dataDirectory) --state-dir \(self.options.stateDirectory)"
-        // The directory for state may lie in the one for data.
+        // The order is reversed because the state directory may be inside the data directory.
         let left =
             try self.plan.parts.reversed().flatMap { try $0.remove(keeping: kept) }
             + kept.map { "\($0) stays, because it holds data. To delete them: martlet reset --delete-volumes \(flags)" }
@@ -181,7 +181,7 @@ package struct ClusterTeardown {
 }
 
 extension ResetPlan.Part {
-    /// Removes what is the cluster's, and then the directory, if it came with the cluster.
+    /// Removes the cluster's files, and then the directory itself if it was created with the cluster.
     /// - Parameter volumes: the directories that stay, by their real paths.
     /// - Returns: a line for each other thing that stays.
     func remove(keeping volumes: [String] = []) throws -> [String] {
@@ -200,7 +200,7 @@ extension ResetPlan.Part {
             if removal.holdsMount(path) { left.append("\(path) is a mount point: it is empty, and stays mounted") }
         }
         left += self.foreign.map { "\(place)/\($0) stays: it is not Martlet's" }
-        // Last, so that whatever failed can be done again.
+        // The marker is handled last, so that the reset can be repeated after a failure.
         guard !removal.holdsKept(place) else {
             var marker = self.marker
             marker.hasOnlyVolumes = true

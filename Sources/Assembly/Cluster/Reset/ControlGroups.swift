@@ -2,7 +2,7 @@ internal import Core
 internal import Glibc
 internal import Linux
 
-/// Control groups that are to go, in whatever hierarchies the machine has.
+/// Removes cgroups from all of the machine's cgroup hierarchies.
 enum ControlGroups {
     private static let root = "/sys/fs/cgroup"
     /// Timeout for exiting processes to leave a cgroup.
@@ -16,7 +16,7 @@ enum ControlGroups {
         }
     }
 
-    /// A group and those below it, the innermost first. Their files are the kernel's, and go with them.
+    /// Returns a cgroup and its descendants, innermost first. The kernel removes a cgroup's files along with it.
     private static func groups(from directory: String) -> [String] {
         let paths = ((try? Files.subdirectories(of: directory)) ?? []).map { "\(directory)/\($0)" }
         return paths.flatMap(Self.groups) + [directory]

@@ -5,11 +5,11 @@ internal import Linux
 enum HostPortRules {
     private static let chains = ["CNI-HOSTPORT-DNAT", "CNI-HOSTPORT-SETMARK", "CNI-HOSTPORT-MASQ"]
 
-    /// Removes the chains where no port is left in them, and the tables that are empty then.
+    /// Removes the chains if they have no host port left, and then the tables if they are empty.
     static func remove() async throws {
         var hadChains = false
         for family in ["ip", "ip6"] {
-            // No such chain: no host port was ever asked for. Rules in it: another runtime's ports are open.
+            // Without the chain, no host port was ever used. If it has rules, another runtime still has open ports.
             guard let content = await Self.run("nft", ["list", "chain", family, "nat", "CNI-HOSTPORT-DNAT"]),
                 !content.contains("jump")
             else { continue }

@@ -65,7 +65,7 @@ package struct NodeDeparture {
         if options.externalStore == nil {
             try await console.step("store member") { try await StoreMembership(options, logger: logger).leave() }
         }
-        // Its kubelet would make the Node anew.
+        // The node is stopped first, because its kubelet would recreate the Node.
         try await ProcessLock.endHolder(path: ClusterLayout(options).pidFile)
         try await console.step("Node") {
             var failure: (any Error)?

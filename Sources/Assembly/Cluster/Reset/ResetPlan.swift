@@ -13,11 +13,11 @@ package struct ResetPlan: Sendable {
     let parts: [Part]
     /// The administrator's kubeconfig, if it is this cluster's.
     let kubeconfig: String?
-    /// The same where others have put clusters of theirs into it, so that it stays.
+    /// The administrator's kubeconfig if it also holds other clusters, in which case it is kept.
     let sharedKubeconfig: String?
     /// The users' kubeconfigs that have the cluster's context.
     let userKubeconfigs: [UserKubeconfig]
-    /// The directories of local volumes that hold data, which go only when that is asked for.
+    /// The directories of local volumes that hold data. They are deleted only on request.
     let volumes: [String]
     /// The process that runs the cluster.
     let process: Int32?
@@ -25,7 +25,7 @@ package struct ResetPlan: Sendable {
     /// True if none of the directories holds a cluster.
     package var isEmpty: Bool { self.parts.isEmpty }
 
-    /// Looks at the machine. Throws where a directory is not this cluster's.
+    /// Inspects the machine. Throws if a directory does not belong to this cluster.
     package init(_ options: ClusterOptions) throws {
         self.parts = try OwnedDirectory.all(options).compactMap { directory in
             switch try directory.content() {
@@ -47,7 +47,7 @@ package struct ResetPlan: Sendable {
         self.userKubeconfigs = UserKubeconfig.all(in: layout)
         self.process = ProcessLock.holder(path: layout.pidFile)
         let path = self.parts.lazy.compactMap { $0.marker.flags["--kubeconfig"] }.first ?? options.kubeconfigPath
-        // Where no control plane is found, the usual file may be that of another, or a copy that somebody made.
+        // If there is no control plane here, the default kubeconfig may belong to another one, or be a user's copy.
         let isControlPlane = self.parts.contains {
             NodeRole(flags: $0.marker.flags) != .worker && !$0.marker.hasOnlyVolumes
         }
@@ -64,7 +64,8 @@ package struct ResetPlan: Sendable {
         return ([data] + nodes).map { "\($0)/volumes" }.filter { VolumeDirectory(root: $0).holdsData }
     }
 
-    /// Two directories that are not of one cluster must not go together: one of them may be in use.
+    /// Throws if the marker names other directories than the options do. Directories of different clusters must not be
+    /// removed together, since one of them may be in use.
     private static func check(
         _ marker: DirectoryMarker,
         of directory: OwnedDirectory,
@@ -90,7 +91,7 @@ package struct ResetPlan: Sendable {
         }
     }
 
-    /// One line for each other thing that goes.
+    /// One line for each thing that will be removed, other than the volumes.
     var lines: [String] {
         var lines: [String] = []
         if let process { lines.append("the cluster's process (\(process)), with all pods") }

@@ -37,7 +37,7 @@ package struct SampleImage {
         _ = try await store.importImages(from: layout)
     }
 
-    /// Makes an OCI layout in a directory that is there.
+    /// Creates an OCI image layout in an existing directory, and returns its path.
     ///
     /// - Parameter command: the busybox command that the image runs by default.
     /// - Parameter payload: the bytes of an extra file, which only adds to the size of the image.
@@ -50,7 +50,7 @@ package struct SampleImage {
         let root = try Self.makeRoot(in: directory)
         if !payload.isEmpty { try Files.write(payload, to: "\(root)/payload") }
         let layer = "\(directory)/layer.tar"
-        // The same bytes whenever and by whomever it is made.
+        // These options make the archive reproducible, regardless of the time and the user.
         try await Program(path: "/bin/tar").run(
             ["--numeric-owner", "--owner=0", "--group=0", "--mtime=@0", "--sort=name", "-C", root, "-cf", layer, "."]
         )

@@ -21,7 +21,7 @@ package struct SampleWorkload {
     let options: ClusterOptions
     let console: Console
     let logger: Logger
-    /// By what its containers are held to be alive and ready; nil: by running.
+    /// The containers' liveness and readiness probe; nil for none.
     let probe: CoreV1.Probe?
 
     /// Prepares the sample for a running cluster. Nothing is created before `run`.

@@ -9,7 +9,7 @@ struct CrashDirectory {
     static let reportsMax = 20
 
     let path: String
-    /// The build whose crashes the ledger counts. Another one may have fixed them, and tries all objects again.
+    /// The build whose crashes the ledger counts. Another build may have fixed them, so it retries all objects.
     var build = "\(ProgramVersion.text), \((try? Descriptor(path: "/proc/self/exe", .readOnly).size()) ?? 0) bytes"
 
     private var ledgerPath: String { "\(self.path)/objects.json" }
@@ -17,7 +17,7 @@ struct CrashDirectory {
     /// Writes a report, or writes it anew, and deletes the oldest ones.
     func save(_ text: String, as name: String) throws {
         try Files.makeRestricted(self.path)
-        // First, since it may make room on a full disk; and never this one, whatever the clock has done.
+        // Old reports are deleted first to free disk space. This report is never deleted, even if the clock went back.
         let others = try Files.names(in: self.path).filter { $0.hasSuffix(".txt") && $0 != name }
         for old in others.sorted().dropLast(Self.reportsMax - 1) { try Files.remove("\(self.path)/\(old)") }
         try Files.replace("\(self.path)/\(name)", with: Array(text.utf8))

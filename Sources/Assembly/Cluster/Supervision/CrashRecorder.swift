@@ -21,7 +21,7 @@ struct CrashRecorder {
         self.work = try SharedMemory(sizeBytes: WorkSlots.sizeBytes)
     }
 
-    /// Begins to record, and to skip what has crashed twice. In the forked process.
+    /// Starts recording crashes, and skipping objects that have caused two. Call it in the forked process.
     func install(ledger: CrashLedger) {
         // The memory is in use until the process ends.
         for memory in [self.record, self.work] { _ = Unmanaged.passRetained(memory) }
@@ -33,8 +33,9 @@ struct CrashRecorder {
         quarantine.install()
     }
 
-    /// The backtrace of the thread that crashed, and what it worked on. If no handler could run, as after SIGKILL or a
-    /// stack overflow, there is no backtrace and the work of all threads is suspect. In the supervisor, afterwards.
+    /// Returns the backtrace of the crashed thread, and the objects that it was working on. If no signal handler could
+    /// run, as after SIGKILL or a stack overflow, there is no backtrace and the objects of all threads are returned.
+    /// Call it in the supervisor, after the process has ended.
     func evidence() -> (frames: [UInt], suspects: [CrashSuspect]) {
         let crash = self.record.start.load(as: martlet_crash.self)
         let frames = withUnsafeBytes(of: crash.frames) {

@@ -31,7 +31,7 @@ struct CrashReport {
         return "\(String(decoding: time, as: UTF8.self))-\(self.role.rawValue)-\(self.pid).txt"
     }
 
-    /// The report for people.
+    /// Returns the report as human-readable text.
     /// - Parameter describe: names a code address.
     func text(describe: (UInt) -> String) -> String {
         var lines = [

@@ -25,7 +25,7 @@ enum ForkedProcess {
     /// Runs asynchronous code in a new process and waits for it, so that this one stays without threads.
     /// - Throws: `ExitCode` if it failed; it has then printed its error.
     static func run(_ body: @escaping @Sendable () async throws -> Void) throws {
-        // Where SIGCHLD is ignored, children leave no status.
+        // If SIGCHLD were ignored, the child's exit status could not be collected.
         signal(SIGCHLD, SIG_DFL)
         let status = try Child.wait(pid: try Self.start { AsyncMain.run(body) })
         guard status == 0 else { throw ExitCode(status) }
@@ -34,7 +34,7 @@ enum ForkedProcess {
 
 /// The step from a synchronous `main` to Swift concurrency, after which a process has threads.
 package enum AsyncMain {
-    /// Runs `body` as the rest of the program, and exits as a command does that returns or throws.
+    /// Runs `body` as the rest of the program. Exits with success when it returns, and with its error when it throws.
     package static func run(_ body: @escaping @Sendable () async throws -> Void) -> Never {
         // The bridge from synchronous code: this is the process's root task.
         Task {

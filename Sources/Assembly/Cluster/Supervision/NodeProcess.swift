@@ -1,7 +1,7 @@
 internal import Core
 internal import Logging
 
-/// One of the processes that the `ProcessSupervisor` has forked, from the inside.
+/// The code that runs inside a process that the `ProcessSupervisor` has forked.
 struct NodeProcess: Sendable {
     let role: ProcessRole
     let board: ProcessBoard

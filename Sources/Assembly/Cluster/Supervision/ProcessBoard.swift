@@ -21,7 +21,7 @@ final class ProcessBoard: Sendable {
 
         func didStart() { self.readiness.write(["ready"]) }
 
-        /// The lives of the process's components, by name.
+        /// The start time and last failure of each of the process's components, by name.
         var lives: [String: ComponentLife] {
             var (fields, lives) = (self.components.read()[...], [String: ComponentLife]())
             while let name = fields.popFirst(), let start = fields.popFirst(), let failure = fields.popFirst() {
@@ -40,7 +40,7 @@ final class ProcessBoard: Sendable {
         }
     }
 
-    /// The supervisor's page: its start is that of the whole node, and its components are the processes.
+    /// The supervisor's page. It counts as started when the whole node has, and lists the processes as its components.
     let supervisor: Page
     /// The `ClusterIdentity.keys` that the API server runs with; empty until it has them.
     let keys: SharedTexts
@@ -67,8 +67,8 @@ final class ProcessBoard: Sendable {
         }
     }
 
-    /// The components of all processes, by name, with the reason why each is not healthy. One whose process has ended
-    /// lately is not; the API server's own process is left out, since it evidently runs when it asks.
+    /// Returns the components of all processes by name, each with its failure if it is unhealthy. A component whose
+    /// process has ended recently is unhealthy. The API server's process is not listed, since it is the caller.
     func health(now: Instant) -> [(name: String, failure: String?)] {
         let processes = self.supervisor.lives
         var health: [(name: String, failure: String?)] = []

@@ -1,13 +1,13 @@
 internal import Core
 
-/// Decides when the processes of a node start, restart and stop. Pure.
+/// Decides when the processes of a node start, restart and stop. It does no I/O.
 ///
-/// A process goes due → running → due. Once the node is stopping, none becomes due any more.
+/// A process alternates between being due to start and running. Once the node is stopping, no process becomes due.
 struct ProcessSchedule {
     /// The way in which a process has ended.
     enum End: Equatable, CustomStringConvertible {
         case exit(status: Int32)
-        /// `hasSuspect`: it was working on an object.
+        /// The process was ended by a signal. `hasSuspect` is true if it was working on an object.
         case signal(Int32, hasSuspect: Bool)
 
         var description: String {
@@ -22,7 +22,7 @@ struct ProcessSchedule {
     /// and there may be many objects to get through.
     private static let suspectPauseMax = Duration.seconds(2)
 
-    /// The lives of the processes, by the names of their roles.
+    /// The start time and last failure of each process, by the name of its role.
     private(set) var lives: [String: ComponentLife] = [:]
     /// The supervisor's exit status and the time at which it kills what is left; nil unless the node is stopping.
     private(set) var stop: (status: Int32, deadline: Instant)?
@@ -49,8 +49,8 @@ struct ProcessSchedule {
         return roles
     }
 
-    /// A process has ended. An error during the start stops the node, as whoever starts it is there to mend the cause.
-    /// A crash never does: its cause may be an object that only the API server can remove.
+    /// Records that a process has ended. An error exit during startup stops the node, because the user who started it
+    /// can fix the cause. A crash never stops the node: its cause may be an object that only the API server can remove.
     /// - Returns: the pause before its restart; nil if the node is stopping.
     mutating func ended(_ role: ProcessRole, _ end: End, now: Instant) -> Duration? {
         if case .exit(let status) = end, status != 0, self.isStarting { self.beginStop(status: status, now: now) }

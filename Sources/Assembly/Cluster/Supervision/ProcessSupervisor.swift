@@ -9,7 +9,7 @@ internal import Logging
 /// It reads no object and opens no socket, so that nothing in the cluster can end it. If it is killed, the kernel kills
 /// them.
 ///
-/// State: the only thread of its process, see `ForkedProcess`.
+/// State: confined to the only thread of its process (see `ForkedProcess`).
 final class ProcessSupervisor {
     private struct Running {
         let role: ProcessRole
@@ -48,7 +48,7 @@ final class ProcessSupervisor {
 
     /// Runs the processes until SIGTERM or SIGINT, and returns when all have ended.
     /// - Parameters:
-    ///   - main: the whole life of a process, called in that process.
+    ///   - main: the main function of each process, called in that process.
     ///   - didFork: called in the supervisor after each fork.
     ///   - didBecomeReady: called once, when the node is ready.
     /// - Throws: `ExitCode` if a process failed during the start; it has then printed its error.
@@ -66,7 +66,7 @@ final class ProcessSupervisor {
             for role in self.schedule.takeDue(now: self.clock.steady()) where self.start(role, main) { didFork(role) }
             self.board.supervisor.publish(self.schedule.lives)
             try self.wait(for: reaper)
-            // Signals first: a terminal sends SIGINT to all processes, whose end is then no failure.
+            // Signals are read first: a terminal sends SIGINT to all processes, and their exits are then not failures.
             while let number = try reaper.nextSignal() {
                 guard number == Signal.terminate || number == Signal.interrupt else { continue }
                 self.schedule.beginStop(status: 0, now: self.clock.steady())
@@ -80,7 +80,7 @@ final class ProcessSupervisor {
                 self.board.supervisor.didStart()
                 didBecomeReady()
             }
-            // On a full disk it is tried again.
+            // Errors such as a full disk are ignored, because the next iteration tries again.
             try? self.log.rotateIfLarge()
         }
         if let status = self.schedule.stop?.status, status != 0 { throw ExitCode(status) }
@@ -131,7 +131,7 @@ final class ProcessSupervisor {
         for pid in self.reporters where byForce { kill(pid, Signal.kill) }
     }
 
-    /// A child has ended. It may also be an orphan, such as the shim of a runtime that was restarted.
+    /// Handles the exit of a child. That may also be an adopted orphan, such as the shim of a restarted runtime.
     private func ended(_ exit: Reaper.Exit) {
         self.reporters.remove(exit.pid)
         guard let process = self.running.removeValue(forKey: exit.pid) else { return }
@@ -195,10 +195,10 @@ final class ProcessSupervisor {
     }
 }
 
-/// The choice of the OOM killer's victim.
+/// Influences which process the OOM killer chooses.
 enum OOMProtection {
-    /// Sets the `oom_score_adj` of this process and of what it starts; containers have scores of their own. Where the
-    /// kernel does not allow it, all stays as it is, and the process that holds the most memory is the victim.
+    /// Sets the `oom_score_adj` of this process and its future children; containers have their own scores. If the
+    /// kernel refuses, the score stays unchanged, and the OOM killer picks the process that uses the most memory.
     static func apply(score: Int) {
         try? Files.write(Array("\(score)".utf8), to: "/proc/self/oom_score_adj")
     }

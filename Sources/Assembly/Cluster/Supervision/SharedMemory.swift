@@ -4,7 +4,7 @@ internal import Synchronization
 
 /// Zeroed memory that a process shares with those that it forks afterwards. Pages cost nothing until they are used.
 final class SharedMemory: Sendable {
-    // SAFETY: The address is constant. Its users say how they order their accesses.
+    // SAFETY: The address is constant. Each user of the memory documents how it orders its accesses.
     nonisolated(unsafe) let start: UnsafeMutableRawPointer
     private let sizeBytes: Int
 

@@ -1,6 +1,6 @@
 internal import Core
 
-/// Decides when a process hangs: it no longer runs the task that writes its heartbeat. Pure.
+/// Detects that a process hangs, which means that it no longer runs the task that writes its heartbeat. It does no I/O.
 ///
 /// It counts the supervisor's own checks rather than the time that has passed, so that a machine that was suspended,
 /// or a node that was stopped as a whole, is not taken for hung.

@@ -42,7 +42,7 @@ package struct NodeUpgrade {
         let (old, new) = (try await Self.version(of: self.running), try await Self.version(of: self.program))
         var rows = [["running", old.text, Files.linkTarget(self.running) ?? ""], ["new", new.text, self.program]]
         if self.options.isWorker {
-            // Through the node's own balancer.
+            // A worker reaches the API server through its own balancer.
             let balancer = ControlPlaneEndpoint(host: "127.0.0.1", port: self.options.securePort)
             guard let server = try await ServerGreeting(from: balancer, logger: self.logger).minorVersion else {
                 return (rows, [])
@@ -75,7 +75,8 @@ package struct NodeUpgrade {
         try await Self.version(of: self.running).text == Self.version(of: self.program).text
     }
 
-    /// One or two control planes always pause for an upgrade; of more, the others must be able to go on.
+    /// Returns an objection if the other control planes would have no quorum during the upgrade. A cluster with one or
+    /// two control planes always pauses, so it gets no objection.
     private func quorumObjections() async throws -> [String] {
         let membership = try StoreMembership(self.options, logger: self.logger)
         let others = membership.others.map(\.url)
@@ -98,7 +99,7 @@ package struct NodeUpgrade {
                 let store = try StoreMembership(self.options, logger: self.logger)
                 return try await BackupWriter(options: self.options, store: store).write(to: self.backupPath)
             }
-            // An older program would find its port taken.
+            // An older program cannot take over the socket, and would find its port in use.
             if try await Self.output(of: self.program, ["up", "--help-hidden"]).contains("--listener-descriptor") {
                 next.listener = try ([self.process] + ProcessTree.forks(of: self.process)).compactMap {
                     try ProcessHandle.listener(ofPID: $0, port: self.options.securePort)
@@ -139,7 +140,7 @@ package struct NodeUpgrade {
 
     private var backupPath: String { "\(self.layout.beforeUpgrade)/backup.tar" }
 
-    /// The path of the running program; of a copy, if its file has been replaced.
+    /// Returns the path of the running program, or that of a new copy if its file has been replaced.
     private func keepRunningProgram() throws -> String {
         let path = Files.linkTarget(self.running) ?? ""
         if Files.exists(path) { return path }

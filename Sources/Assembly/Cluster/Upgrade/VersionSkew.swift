@@ -1,9 +1,9 @@
-/// Kubernetes' version skew policy, by minor versions. Pure.
+/// Kubernetes' version skew policy, in terms of minor versions.
 enum VersionSkew {
     /// The number of minor versions that a kubelet may be behind the API server.
     private static let kubeletLagMax = 3
 
-    /// The 32 of `v1.32.3`, wherever that stands in a text.
+    /// Returns the minor version of the first Kubernetes version in a text, such as 32 for `v1.32.3`.
     static func minor(in text: String) -> Int? {
         text.firstRange(of: "v1.").flatMap { Int(text[$0.upperBound...].prefix(while: \.isNumber).prefix(4)) }
     }
@@ -19,7 +19,7 @@ enum VersionSkew {
     /// The reasons why a control plane may not go from one version to another.
     /// - Parameters:
     ///   - controlPlanes: the versions of the other control planes, by name.
-    ///   - workers: those of the workers.
+    ///   - workers: the versions of the workers, by name.
     static func objections(from old: Int, to new: Int, controlPlanes: [String: Int], workers: [String: Int]) -> [String]
     {
         let skip = "v1.\(old) to v1.\(new) skips a minor version: go through each in turn"
