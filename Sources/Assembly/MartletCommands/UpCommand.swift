@@ -37,7 +37,7 @@ struct StartFlags: ParsableArguments {
     @Flag(help: "With --detach: also run a sample Deployment and Service, and show that they answer.")
     var sample = false
 
-    @Flag(help: "If the store's log is damaged, discard everything after the damage and continue.")
+    @Flag(help: "Go on as the store's only member, and discard everything after damage in its log.")
     var forceNewCluster = false
 
     /// The file descriptor on which a detached cluster reports readiness: see `ReadyReport`.
