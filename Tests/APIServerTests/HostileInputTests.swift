@@ -69,7 +69,9 @@ struct HostileInputTests {
     }
 
     @Test func deleteOptionsInProtobufAreCheckedLikeOtherBodies() async throws {
-        let options = MetaV1.DeleteOptions { $0.propagationPolicy = String(repeating: "\u{301}", count: 129) }
+        let options = MetaV1.DeleteOptions {
+            $0.propagationPolicy = .init(rawValue: String(repeating: "\u{301}", count: 129))
+        }
         let body = Self.enveloped(options.underlying)
         let request = ServerRequest(
             method: "DELETE",

@@ -15,7 +15,7 @@ struct KindDescriptionTests {
     }
 
     private func pods(_ phases: String...) -> PodCounts {
-        PodCounts(pods: phases.map { phase in CoreV1.Pod { $0.status.phase = phase } })
+        PodCounts(pods: phases.map { phase in CoreV1.Pod { $0.status.phase = .init(rawValue: phase) } })
     }
 
     private static let template = "{metadata: {labels: {a: x}}, spec: {containers: [{name: a, image: b}]}}"

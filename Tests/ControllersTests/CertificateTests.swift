@@ -117,7 +117,7 @@ struct CertificateTests {
         }
         simulation.settle()
         return simulation.world.list(CertificatesV1.CertificateSigningRequest.self).dropFirst(first).map {
-            $0.status.certificate.isEmpty ? $0.status.conditions.first?.type ?? "Pending" : "Issued"
+            $0.status.certificate.isEmpty ? $0.status.conditions.first?.type.rawValue ?? "Pending" : "Issued"
         }
     }
 

@@ -103,7 +103,7 @@ struct CronJobTests {
 
     @Test func policyDecidesWhatHappensToAJobThatStillRuns() {
         for (policy, count) in [("Allow", 3), ("Forbid", 1), ("Replace", 1)] {
-            var simulation = self.simulation { $0.spec.concurrencyPolicy = policy }
+            var simulation = self.simulation { $0.spec.concurrencyPolicy = .init(rawValue: policy) }
             for _ in 0..<3 {
                 simulation.advance(by: .seconds(60))
                 simulation.settle()

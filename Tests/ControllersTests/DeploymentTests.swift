@@ -21,7 +21,7 @@ struct DeploymentTests {
                     $0.image = "nginx:1"
                 }
             ]
-            $0.spec.strategy.type = strategy
+            $0.spec.strategy.type = .init(rawValue: strategy)
             if strategy == "RollingUpdate" {
                 $0.spec.strategy.rollingUpdate = AppsV1.RollingUpdateDeployment {
                     $0.maxSurge = IntStr.IntOrString("25%")
@@ -44,7 +44,7 @@ struct DeploymentTests {
     }
 
     private func condition(_ simulation: Simulation, _ type: String) throws -> AppsV1.DeploymentCondition {
-        try #require(try self.status(simulation).conditions.first { $0.type == type })
+        try #require(try self.status(simulation).conditions.first { $0.type.rawValue == type })
     }
 
     private func sets(_ simulation: Simulation) -> [AppsV1.ReplicaSet] {

@@ -11,7 +11,7 @@ extension JobTests {
         BatchV1.PodFailurePolicy {
             $0.rules = [
                 BatchV1.PodFailurePolicyRule {
-                    $0.action = action
+                    $0.action = .init(rawValue: action)
                     $0.onExitCodes = BatchV1.PodFailurePolicyOnExitCodesRequirement {
                         $0.operator = "In"
                         $0.values = codes
@@ -153,7 +153,7 @@ extension JobTests {
 
     @Test(arguments: [("TerminatingOrFailed", 1), ("Failed", 0)])
     func podIsReplacedOnceItIsDeletedOrHasEnded(policy: String, active: Int32) throws {
-        var simulation = self.simulation(self.job { $0.spec.podReplacementPolicy = policy })
+        var simulation = self.simulation(self.job { $0.spec.podReplacementPolicy = .init(rawValue: policy) })
         let pod = try #require(simulation.world.list(CoreV1.Pod.self).first)
         simulation.delete(CoreV1.Pod.resource, ObjectKey(pod.metadata), finalizer: "example.org/busy")
         simulation.settle()

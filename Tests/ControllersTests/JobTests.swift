@@ -51,7 +51,7 @@ struct JobTests {
             let own = pod.metadata.annotations["batch.kubernetes.io/job-completion-index"]
             guard index.map({ String($0) == own }) ?? true else { continue }
             simulation.change(CoreV1.Pod.self, ObjectKey(pod.metadata)) {
-                $0.status.phase = phase
+                $0.status.phase = .init(rawValue: phase)
                 $0.status.containerStatuses = [container]
             }
         }
@@ -59,7 +59,7 @@ struct JobTests {
     }
 
     func condition(_ simulation: Simulation, _ type: String) throws -> String? {
-        try self.status(simulation).conditions.first { $0.type == type && $0.status == "True" }?.reason
+        try self.status(simulation).conditions.first { $0.type.rawValue == type && $0.status == "True" }?.reason
     }
 
     @Test func runsUntilEnoughHaveSucceeded() throws {

@@ -97,7 +97,7 @@ struct JoiningTests {
         let result = KubeletServingApprover(reserved: reserved).reconcile(ObjectKey(name: "csr"), world, now: Self.now)
         let decisions = result.writes.flatMap { write -> [String] in
             guard case .updateSubresource(let object, "approval") = write.action else { return [] }
-            return CertificatesV1.CertificateSigningRequest(underlying: object).status.conditions.map(\.type)
+            return CertificatesV1.CertificateSigningRequest(underlying: object).status.conditions.map(\.type.rawValue)
         }
         #expect(decisions.first == asked.decision)
     }

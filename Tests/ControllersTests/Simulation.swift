@@ -202,7 +202,7 @@ struct Simulation {
             return self.update(updated, in: resource)
         case .createCustom, .patchCustomStatus: return nil
         case .delete(let resource, let key, let options):
-            let finalizers: [DeleteOptions.Propagation: String] = [
+            let finalizers: [MetaV1.DeletionPropagation: String] = [
                 .foreground: "foregroundDeletion", .orphan: "orphan",
             ]
             self.delete(resource, key, finalizer: options.propagation.flatMap { finalizers[$0] })
@@ -299,6 +299,7 @@ struct Simulation {
     }
 
     private static func specFinalizers(_ object: Message) -> [String] {
-        object.schema == CoreV1.Namespace.schema ? CoreV1.Namespace(underlying: object).spec.finalizers : []
+        object.schema == CoreV1.Namespace.schema
+            ? CoreV1.Namespace(underlying: object).spec.finalizers.map(\.rawValue) : []
     }
 }

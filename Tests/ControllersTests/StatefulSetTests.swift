@@ -124,8 +124,8 @@ struct StatefulSetTests {
             self.set {
                 $0.spec.volumeClaimTemplates = [CoreV1.PersistentVolumeClaim { $0.metadata.name = "data" }]
                 $0.spec.persistentVolumeClaimRetentionPolicy = AppsV1.StatefulSetPersistentVolumeClaimRetentionPolicy {
-                    $0.whenScaled = whenScaled
-                    $0.whenDeleted = whenDeleted
+                    $0.whenScaled = .init(rawValue: whenScaled)
+                    $0.whenDeleted = .init(rawValue: whenDeleted)
                 }
             }
         )
@@ -191,7 +191,7 @@ struct StatefulSetTests {
     func maxUnavailablePodsAreReplacedTogether(policy: String, most: IntStr.IntOrString, replaced: [Int]) {
         var simulation = self.simulation(
             self.set {
-                ($0.spec.replicas, $0.spec.podManagementPolicy) = (5, policy)
+                ($0.spec.replicas, $0.spec.podManagementPolicy) = (5, .init(rawValue: policy))
                 $0.spec.updateStrategy.rollingUpdate = .init { ($0.partition, $0.maxUnavailable) = (1, most) }
             }
         )

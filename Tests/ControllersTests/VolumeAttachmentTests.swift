@@ -8,7 +8,10 @@ import Wire
 /// Which volumes are to be attached to which nodes.
 struct VolumeAttachmentTests {
     /// A cluster with a bound volume of a driver.
-    private func simulation(_ modes: [String] = ["ReadWriteOnce"], attachRequired: Bool? = nil) -> Simulation {
+    private func simulation(
+        _ modes: [CoreV1.PersistentVolumeAccessMode] = ["ReadWriteOnce"],
+        attachRequired: Bool? = nil
+    ) -> Simulation {
         var simulation = Simulation([VolumeAttachmentController()])
         if let attachRequired {
             simulation.create(

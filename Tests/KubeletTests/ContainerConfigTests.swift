@@ -47,7 +47,7 @@ struct ContainerConfigTests {
     func resolverFollowsThePolicy(example: Resolver) {
         let host = ResolverConfiguration(parsing: "# host\nnameserver 1.1.1.1\nsearch corp.example.\noptions rotate\n")
         var pod = makePod("c")
-        pod.spec.dnsPolicy = example.policy
+        pod.spec.dnsPolicy = .init(rawValue: example.policy)
         pod.spec.hostNetwork = example.hostNetwork
         let made = ResolverConfiguration.make(
             for: pod,
@@ -134,7 +134,7 @@ struct ContainerConfigTests {
     struct Quality: Sendable {
         var requests: [String: String]
         var limits: [String: String]
-        var quality: QualityOfService
+        var quality: CoreV1.PodQOSClass
         var oomScoreAdjust: Int64
     }
 
@@ -163,7 +163,7 @@ struct ContainerConfigTests {
         }
         pod.spec.containers[0].resources.requests = amounts(example.requests)
         pod.spec.containers[0].resources.limits = amounts(example.limits)
-        let quality = QualityOfService.of(pod.spec)
+        let quality = CoreV1.PodQOSClass.of(pod.spec)
         #expect(quality == example.quality)
         let resources = ContainerResources.make(pod.spec.containers[0], quality: quality, node: SimulatedPod.node)
         #expect(resources.oomScoreAdj == example.oomScoreAdjust)

@@ -52,7 +52,9 @@ struct HugePagesTests {
 
     @Test func volumesHavePagesThatThePodAsksFor() throws {
         var spec = makePod("c").spec
-        func option(_ medium: String) throws -> String { try HugePagesMedium.mountOption(medium, of: spec) }
+        func option(_ medium: String) throws -> String {
+            try HugePagesMedium.mountOption(.init(rawValue: medium), of: spec)
+        }
         let none = "medium HugePages: hugePages storage requested, but there is no resource request for huge pages"
         #expect(throws: OperationError(none)) { try option("HugePages") }
         spec.containers[0].resources.requests["hugepages-2Mi"] = Resource.Quantity { $0.string = "4Mi" }

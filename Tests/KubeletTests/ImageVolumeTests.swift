@@ -13,7 +13,7 @@ struct ImageVolumeTests {
                 $0.name = "data"
                 $0.volumeSource.image = CoreV1.ImageVolumeSource {
                     $0.reference = "models:1"
-                    $0.pullPolicy = policy
+                    $0.pullPolicy = .init(rawValue: policy)
                 }
             }
         ]

@@ -34,8 +34,8 @@ private struct PodDriver {
         case "delete": self.manifest = self.manifest.deleted(grace: try command.option("grace", as: Int64.self) ?? 30)
         case "start-kubelet": self.startKubelet()
         case "condition":
-            let condition = try #require(self.pod.condition(try command.word(0)))
-            return [[condition.status, condition.message].filter { !$0.isEmpty }.joined(separator: ": ")]
+            let condition = try #require(self.pod.condition(.init(rawValue: try command.word(0))))
+            return [[condition.status.rawValue, condition.message].filter { !$0.isEmpty }.joined(separator: ": ")]
         default: try self.actOnNode(command)
         }
         if self.startedAt != nil, self.manifest != before { self.pod.feed(.desired(self.manifest)) }
@@ -108,8 +108,9 @@ private struct PodDriver {
     }
 
     private static func text(_ status: CoreV1.PodStatus) -> String {
-        let conditions = status.conditions.filter { $0.status == "True" }.map(\.type)
-        let words = ["pod", status.phase, status.reason] + ["Ready", "DisruptionTarget"].filter(conditions.contains)
+        let conditions = status.conditions.filter { $0.status == "True" }.map(\.type.rawValue)
+        let words =
+            ["pod", status.phase.rawValue, status.reason] + ["Ready", "DisruptionTarget"].filter(conditions.contains)
         return words.filter { !$0.isEmpty }.joined(separator: " ")
     }
 

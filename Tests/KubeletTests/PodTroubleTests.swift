@@ -87,7 +87,7 @@ struct PodTroubleTests {
     @Test(arguments: [("IfNotPresent", true), ("Never", true), ("Always", false)])
     func imageThatIsImportedDuringTheBackOff(policy: String, isUsed: Bool) {
         var desired = makePod("a", image: "late")
-        desired.spec.containers[0].imagePullPolicy = policy
+        desired.spec.containers[0].imagePullPolicy = .init(rawValue: policy)
         var pod = SimulatedPod.withBrokenImage(desired, "late", "no such image")
         // The sixth attempt fails after 310 s, and the seventh is due five minutes later.
         pod.advance(by: .seconds(315))

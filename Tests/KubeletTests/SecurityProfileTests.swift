@@ -10,7 +10,7 @@ struct SecurityProfileTests {
         let container = CoreV1.Container {
             $0.securityContext = CoreV1.SecurityContext {
                 $0.seccompProfile = CoreV1.SeccompProfile {
-                    $0.type = type
+                    $0.type = .init(rawValue: type)
                     $0.localhostProfile = name
                 }
             }

@@ -68,7 +68,9 @@ struct SimulatedPod {
 
     var status: CoreV1.PodStatus { self.machine.status }
 
-    func condition(_ type: String) -> CoreV1.PodCondition? { self.status.conditions.first { $0.type == type } }
+    func condition(_ type: CoreV1.PodConditionType) -> CoreV1.PodCondition? {
+        self.status.conditions.first { $0.type == type }
+    }
 
     func container(_ name: String) -> CoreV1.ContainerStatus? {
         self.status.allContainerStatuses.first { $0.name == name }
@@ -287,7 +289,7 @@ func makePod(
     pod.metadata.name = "p"
     pod.metadata.namespace = "default"
     pod.metadata.uid = "u1"
-    pod.spec.restartPolicy = restartPolicy
+    pod.spec.restartPolicy = .init(rawValue: restartPolicy)
     pod.spec.containers = names.map { name in
         CoreV1.Container {
             $0.name = name

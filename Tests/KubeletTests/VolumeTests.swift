@@ -170,7 +170,7 @@ struct VolumeTests {
             pod.spec.volumes = [
                 CoreV1.Volume {
                     $0.name = "e"
-                    $0.volumeSource.emptyDir = CoreV1.EmptyDirVolumeSource { $0.medium = medium }
+                    $0.volumeSource.emptyDir = CoreV1.EmptyDirVolumeSource { $0.medium = .init(rawValue: medium) }
                 }
             ]
             var configuration = Kubelet.Configuration(nodeName: "n", nodeIPs: [], runtimeSocketPath: "")

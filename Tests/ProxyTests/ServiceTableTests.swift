@@ -135,7 +135,9 @@ struct ServiceTableTests {
 
     @Test func balancersThatAreProxiesAreNotSteppedOver() {
         let service = self.service {
-            $0.status.loadBalancer.ingress = ["VIP", "Proxy", nil].enumerated().map { number, mode in
+            $0.status.loadBalancer.ingress = [CoreV1.LoadBalancerIPMode.vip, .proxy, nil].enumerated().map {
+                number,
+                mode in
                 CoreV1.LoadBalancerIngress {
                     $0.ip = "192.0.2.\(number)"
                     $0.ipMode = mode

@@ -2,14 +2,23 @@
 package import Wire
 
 /// The messages of k8s.io.api.apidiscovery.v2.
-package enum APIDiscoveryV2 {}
+@usableFromInline package enum APIDiscoveryV2 {}
 
 extension APIDiscoveryV2 {
+    /// The values of `APIVersionDiscovery.freshness`.
+    @usableFromInline package struct DiscoveryFreshness: OpenEnum {
+        @usableFromInline package let rawValue: String
+        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
+        @inlinable package static var current: Self { Self(rawValue: "Current") }
+        @inlinable package static var stale: Self { Self(rawValue: "Stale") }
+    }
+
     /// k8s.io.api.apidiscovery.v2.APIGroupDiscovery
     package struct APIGroupDiscovery: TypedMessage {
         package static var schema: MessageSchema { MessageSchema(tableIndex: 621) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
+        /// The object's name, namespace, labels, annotations and what the server keeps about it.
         package var metadata: MetaV1.ObjectMeta {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
@@ -20,15 +29,19 @@ extension APIDiscoveryV2 {
         }
     }
 
+    /// A list of APIGroupDiscovery objects.
+    ///
     /// k8s.io.api.apidiscovery.v2.APIGroupDiscoveryList
     package struct APIGroupDiscoveryList: TypedMessage {
         package static var schema: MessageSchema { MessageSchema(tableIndex: 622) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
+        /// The version of the list, and where a further page of it begins.
         package var metadata: MetaV1.ListMeta {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
+        /// The objects of the list.
         package var items: [APIDiscoveryV2.APIGroupDiscovery] {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }
@@ -48,9 +61,9 @@ extension APIDiscoveryV2 {
             get { self.underlying[optional: 2] }
             set { self.underlying[optional: 2] = newValue }
         }
-        package var scope: String {
-            get { self.underlying[3] }
-            set { self.underlying[3] = newValue }
+        package var scope: APIExtensionsV1.ResourceScope {
+            get { APIExtensionsV1.ResourceScope(rawValue: self.underlying[3]) }
+            set { self.underlying[3] = newValue.rawValue }
         }
         package var singularResource: String {
             get { self.underlying[4] }
@@ -110,9 +123,9 @@ extension APIDiscoveryV2 {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }
         }
-        package var freshness: String {
-            get { self.underlying[3] }
-            set { self.underlying[3] = newValue }
+        package var freshness: APIDiscoveryV2.DiscoveryFreshness {
+            get { APIDiscoveryV2.DiscoveryFreshness(rawValue: self.underlying[3]) }
+            set { self.underlying[3] = newValue.rawValue }
         }
     }
 

@@ -5,6 +5,8 @@ package import Wire
 package enum APIRuntime {}
 
 extension APIRuntime {
+    /// Any object.
+    ///
     /// k8s.io.apimachinery.pkg.runtime.RawExtension
     package struct RawExtension: TypedMessage {
         package static var schema: MessageSchema { MessageSchema(tableIndex: 532) }

@@ -2,9 +2,26 @@
 package import Wire
 
 /// The messages of k8s.io.api.admission.v1.
-package enum AdmissionV1 {}
+@usableFromInline package enum AdmissionV1 {}
 
 extension AdmissionV1 {
+    /// The values of `AdmissionRequest.operation`.
+    @usableFromInline package struct Operation: OpenEnum {
+        @usableFromInline package let rawValue: String
+        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
+        @inlinable package static var create: Self { Self(rawValue: "CREATE") }
+        @inlinable package static var update: Self { Self(rawValue: "UPDATE") }
+        @inlinable package static var delete: Self { Self(rawValue: "DELETE") }
+        @inlinable package static var connect: Self { Self(rawValue: "CONNECT") }
+    }
+
+    /// The values of `AdmissionResponse.patchType`.
+    @usableFromInline package struct PatchType: OpenEnum {
+        @usableFromInline package let rawValue: String
+        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
+        @inlinable package static var jsonPatch: Self { Self(rawValue: "JSONPatch") }
+    }
+
     /// k8s.io.api.admission.v1.AdmissionRequest
     package struct AdmissionRequest: TypedMessage {
         package static var schema: MessageSchema { MessageSchema(tableIndex: 591) }
@@ -34,9 +51,9 @@ extension AdmissionV1 {
             get { self.underlying[6] }
             set { self.underlying[6] = newValue }
         }
-        package var operation: String {
-            get { self.underlying[7] }
-            set { self.underlying[7] = newValue }
+        package var operation: AdmissionV1.Operation {
+            get { AdmissionV1.Operation(rawValue: self.underlying[7]) }
+            set { self.underlying[7] = newValue.rawValue }
         }
         package var userInfo: AuthenticationV1.UserInfo {
             get { self.underlying[8] }
@@ -85,6 +102,7 @@ extension AdmissionV1 {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
+        /// The state that was last observed. It is written by controllers; users only read it.
         package var status: MetaV1.Status? {
             get { self.underlying[optional: 3] }
             set { self.underlying[optional: 3] = newValue }
@@ -93,9 +111,9 @@ extension AdmissionV1 {
             get { self.underlying[4] }
             set { self.underlying[4] = newValue }
         }
-        package var patchType: String? {
-            get { self.underlying[optional: 5] }
-            set { self.underlying[optional: 5] = newValue }
+        package var patchType: AdmissionV1.PatchType? {
+            get { self.underlying[optional: 5].map(AdmissionV1.PatchType.init(rawValue:)) }
+            set { self.underlying[optional: 5] = newValue?.rawValue }
         }
         package var auditAnnotations: [String: String] {
             get { self.underlying[map: 6] }

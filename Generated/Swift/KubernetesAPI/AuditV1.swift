@@ -2,25 +2,45 @@
 package import Wire
 
 /// The messages of k8s.io.apiserver.pkg.apis.audit.v1.
-package enum AuditV1 {}
+@usableFromInline package enum AuditV1 {}
 
 extension AuditV1 {
+    /// The values of `Event.level`, `PolicyRule.level`.
+    @usableFromInline package struct Level: OpenEnum {
+        @usableFromInline package let rawValue: String
+        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
+        @inlinable package static var noneValue: Self { Self(rawValue: "None") }
+        @inlinable package static var metadata: Self { Self(rawValue: "Metadata") }
+        @inlinable package static var request: Self { Self(rawValue: "Request") }
+        @inlinable package static var requestResponse: Self { Self(rawValue: "RequestResponse") }
+    }
+
+    /// The values of `Event.stage`, `Policy.omitStages`, `PolicyRule.omitStages`.
+    @usableFromInline package struct Stage: OpenEnum {
+        @usableFromInline package let rawValue: String
+        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
+        @inlinable package static var requestReceived: Self { Self(rawValue: "RequestReceived") }
+        @inlinable package static var responseStarted: Self { Self(rawValue: "ResponseStarted") }
+        @inlinable package static var responseComplete: Self { Self(rawValue: "ResponseComplete") }
+        @inlinable package static var panic: Self { Self(rawValue: "Panic") }
+    }
+
     /// k8s.io.apiserver.pkg.apis.audit.v1.Event
     package struct Event: TypedMessage {
         package static var schema: MessageSchema { MessageSchema(tableIndex: 922) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
-        package var level: String {
-            get { self.underlying[1] }
-            set { self.underlying[1] = newValue }
+        package var level: AuditV1.Level {
+            get { AuditV1.Level(rawValue: self.underlying[1]) }
+            set { self.underlying[1] = newValue.rawValue }
         }
         package var auditID: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
-        package var stage: String {
-            get { self.underlying[3] }
-            set { self.underlying[3] = newValue }
+        package var stage: AuditV1.Stage {
+            get { AuditV1.Stage(rawValue: self.underlying[3]) }
+            set { self.underlying[3] = newValue.rawValue }
         }
         package var requestURI: String {
             get { self.underlying[4] }
@@ -76,15 +96,19 @@ extension AuditV1 {
         }
     }
 
+    /// A list of Event objects.
+    ///
     /// k8s.io.apiserver.pkg.apis.audit.v1.EventList
     package struct EventList: TypedMessage {
         package static var schema: MessageSchema { MessageSchema(tableIndex: 923) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
+        /// The version of the list, and where a further page of it begins.
         package var metadata: MetaV1.ListMeta {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
+        /// The objects of the list.
         package var items: [AuditV1.Event] {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }
@@ -154,6 +178,7 @@ extension AuditV1 {
         package static var schema: MessageSchema { MessageSchema(tableIndex: 926) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
+        /// The object's name, namespace, labels, annotations and what the server keeps about it.
         package var metadata: MetaV1.ObjectMeta {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
@@ -162,9 +187,9 @@ extension AuditV1 {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }
         }
-        package var omitStages: [String] {
-            get { self.underlying[list: 3] }
-            set { self.underlying[list: 3] = newValue }
+        package var omitStages: [AuditV1.Stage] {
+            get { self.underlying[list: 3].map(AuditV1.Stage.init(rawValue:)) }
+            set { self.underlying[list: 3] = newValue.map { $0.rawValue } }
         }
         package var omitManagedFields: Bool {
             get { self.underlying[4] }
@@ -172,15 +197,19 @@ extension AuditV1 {
         }
     }
 
+    /// A list of Policy objects.
+    ///
     /// k8s.io.apiserver.pkg.apis.audit.v1.PolicyList
     package struct PolicyList: TypedMessage {
         package static var schema: MessageSchema { MessageSchema(tableIndex: 927) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
+        /// The version of the list, and where a further page of it begins.
         package var metadata: MetaV1.ListMeta {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
+        /// The objects of the list.
         package var items: [AuditV1.Policy] {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }
@@ -192,9 +221,9 @@ extension AuditV1 {
         package static var schema: MessageSchema { MessageSchema(tableIndex: 928) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
-        package var level: String {
-            get { self.underlying[1] }
-            set { self.underlying[1] = newValue }
+        package var level: AuditV1.Level {
+            get { AuditV1.Level(rawValue: self.underlying[1]) }
+            set { self.underlying[1] = newValue.rawValue }
         }
         package var users: [String] {
             get { self.underlying[list: 2] }
@@ -220,9 +249,9 @@ extension AuditV1 {
             get { self.underlying[list: 7] }
             set { self.underlying[list: 7] = newValue }
         }
-        package var omitStages: [String] {
-            get { self.underlying[list: 8] }
-            set { self.underlying[list: 8] = newValue }
+        package var omitStages: [AuditV1.Stage] {
+            get { self.underlying[list: 8].map(AuditV1.Stage.init(rawValue:)) }
+            set { self.underlying[list: 8] = newValue.map { $0.rawValue } }
         }
         package var omitManagedFields: Bool? {
             get { self.underlying[optional: 9] }

@@ -5,45 +5,58 @@ package import Wire
 package enum CertificatesV1alpha1 {}
 
 extension CertificatesV1alpha1 {
+    /// A set of X.509 trust anchors that every service account may read, and that pods mount by a projected volume.
+    ///
     /// k8s.io.api.certificates.v1alpha1.ClusterTrustBundle
     package struct ClusterTrustBundle: TypedMessage {
         package static var schema: MessageSchema { MessageSchema(tableIndex: 1013) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
+        /// The object's name, namespace, labels, annotations and what the server keeps about it.
         package var metadata: MetaV1.ObjectMeta {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
+        /// The trust anchors, and their signer.
         package var spec: CertificatesV1alpha1.ClusterTrustBundleSpec {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
     }
 
+    /// A list of ClusterTrustBundle objects.
+    ///
     /// k8s.io.api.certificates.v1alpha1.ClusterTrustBundleList
     package struct ClusterTrustBundleList: TypedMessage {
         package static var schema: MessageSchema { MessageSchema(tableIndex: 1014) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
+        /// The version of the list, and where a further page of it begins.
         package var metadata: MetaV1.ListMeta {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
+        /// The objects of the list.
         package var items: [CertificatesV1alpha1.ClusterTrustBundle] {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }
         }
     }
 
+    /// The trust anchors of a bundle, and their signer.
+    ///
     /// k8s.io.api.certificates.v1alpha1.ClusterTrustBundleSpec
     package struct ClusterTrustBundleSpec: TypedMessage {
         package static var schema: MessageSchema { MessageSchema(tableIndex: 1015) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
+        /// The signer, if any. Writing the bundle then takes the verb attest on it, and the bundle's name begins with
+        /// the signer's, colons in place of slashes. It cannot be changed.
         package var signerName: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
+        /// Certificates of authorities in PEM, each once and without headers.
         package var trustBundle: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }

@@ -5,6 +5,8 @@ package import Wire
 package enum IntStr {}
 
 extension IntStr {
+    /// An integer or a text.
+    ///
     /// k8s.io.apimachinery.pkg.util.intstr.IntOrString
     package struct IntOrString: TypedMessage {
         package static var schema: MessageSchema { MessageSchema(tableIndex: 659) }

@@ -5,6 +5,8 @@ package import Wire
 package enum Resource {}
 
 extension Resource {
+    /// A number with a suffix: 500m is half of one, 2k is 2000, 2Ki is 2048.
+    ///
     /// k8s.io.apimachinery.pkg.api.resource.Quantity
     package struct Quantity: TypedMessage {
         package static var schema: MessageSchema { MessageSchema(tableIndex: 660) }

@@ -5,42 +5,53 @@ package import Wire
 package enum SchedulingV1 {}
 
 extension SchedulingV1 {
+    /// A name for a priority of pods.
+    ///
     /// k8s.io.api.scheduling.v1.PriorityClass
     package struct PriorityClass: TypedMessage {
         package static var schema: MessageSchema { MessageSchema(tableIndex: 1140) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
+        /// The object's name, namespace, labels, annotations and what the server keeps about it.
         package var metadata: MetaV1.ObjectMeta {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
+        /// The priority. The higher, the sooner. It cannot be changed.
         package var value: Int32 {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
+        /// Whether pods without a class get this one. false by default.
         package var globalDefault: Bool {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
+        /// When to use the class, for people.
         package var description: String {
             get { self.underlying[4] }
             set { self.underlying[4] = newValue }
         }
-        package var preemptionPolicy: String? {
-            get { self.underlying[optional: 5] }
-            set { self.underlying[optional: 5] = newValue }
+        /// PreemptLowerPriority, the default, lets pods displace those of lower priority. Never does not.
+        package var preemptionPolicy: CoreV1.PreemptionPolicy? {
+            get { self.underlying[optional: 5].map(CoreV1.PreemptionPolicy.init(rawValue:)) }
+            set { self.underlying[optional: 5] = newValue?.rawValue }
         }
     }
 
+    /// A list of PriorityClass objects.
+    ///
     /// k8s.io.api.scheduling.v1.PriorityClassList
     package struct PriorityClassList: TypedMessage {
         package static var schema: MessageSchema { MessageSchema(tableIndex: 1141) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
+        /// The version of the list, and where a further page of it begins.
         package var metadata: MetaV1.ListMeta {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
+        /// The objects of the list.
         package var items: [SchedulingV1.PriorityClass] {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }

@@ -14,6 +14,7 @@ extension Unstructured {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
+        /// The other members as JSON text, keys sorted at every depth.
         package var members: [String: [UInt8]] {
             get { self.underlying[map: 2] }
             set { self.underlying[map: 2] = newValue }

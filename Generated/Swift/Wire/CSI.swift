@@ -9,6 +9,7 @@ extension CSI {
         package static var schema: MessageSchema { MessageSchema(tableIndex: 319) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
+        /// One of the first two.
         package var block: CSI.VolumeCapability.BlockVolume {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
@@ -42,6 +43,7 @@ extension CSI {
                 get { self.underlying[list: 2] }
                 set { self.underlying[list: 2] = newValue }
             }
+            /// The group that the volume's files are to belong to.
             package var volumeMountGroup: String {
                 get { self.underlying[3] }
                 set { self.underlying[3] = newValue }
@@ -445,6 +447,7 @@ extension CSI {
         package static var schema: MessageSchema { MessageSchema(tableIndex: 347) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
+        /// One of the two.
         package var service: CSI.PluginCapability.Service {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
@@ -529,6 +532,7 @@ extension CSI {
         package static var schema: MessageSchema { MessageSchema(tableIndex: 353) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
+        /// One of the two.
         package var snapshot: CSI.VolumeContentSource.SnapshotSource {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }

@@ -8,9 +8,13 @@ extension CloudV1 {
     package struct InstanceState: ProtobufEnum {
         package var rawValue: Int32
         package init(rawValue: Int32) { self.rawValue = rawValue }
+        /// No answer: treated as a failed call.
         package static let instanceStateUnspecified = InstanceState(rawValue: 0)
         package static let instanceStateRunning = InstanceState(rawValue: 1)
+        /// Switched off, and may come back. A node that is not ready is tainted.
         package static let instanceStateShutdown = InstanceState(rawValue: 2)
+        /// Certain to exist no more. A node that is not ready is DELETED, with its pods: in any doubt, fail the call
+        /// instead.
         package static let instanceStateGone = InstanceState(rawValue: 3)
     }
 
@@ -26,10 +30,12 @@ extension CloudV1 {
         package static var schema: MessageSchema { MessageSchema(tableIndex: 1) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
+        /// For logs: "bare".
         package var name: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
+        /// The services that the provider has. The controllers of the others do not run.
         package var instances: Bool {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
@@ -49,6 +55,7 @@ extension CloudV1 {
         package static var schema: MessageSchema { MessageSchema(tableIndex: 2) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
+        /// InternalIP, ExternalIP, Hostname, InternalDNS or ExternalDNS.
         package var type: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
@@ -59,6 +66,8 @@ extension CloudV1 {
         }
     }
 
+    /// A Node of the cluster.
+    ///
     /// martlet.cloud.v1.Node
     package struct Node: TypedMessage {
         package static var schema: MessageSchema { MessageSchema(tableIndex: 3) }
@@ -68,6 +77,8 @@ extension CloudV1 {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
+        /// Empty until the node is initialized, unless its kubelet has --provider-id. If set, it decides and not the
+        /// name.
         package var providerId: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
@@ -98,14 +109,18 @@ extension CloudV1 {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
+        /// "<provider>://<anything>", the same for the instance's whole life. Required unless it is gone.
         package var providerId: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
+        /// The preferred address of each type first. None: the node keeps those that it has.
         package var addresses: [CloudV1.NodeAddress] {
             get { self.underlying[list: 3] }
             set { self.underlying[list: 3] = newValue }
         }
+        /// Values of the labels node.kubernetes.io/instance-type, topology.kubernetes.io/zone and …/region; empty for
+        /// none.
         package var instanceType: String {
             get { self.underlying[4] }
             set { self.underlying[4] = newValue }
@@ -118,6 +133,8 @@ extension CloudV1 {
             get { self.underlying[6] }
             set { self.underlying[6] = newValue }
         }
+        /// Further labels for a new node; those under kubernetes.io and k8s.io, and those that it has already, are left
+        /// out.
         package var labels: [String: String] {
             get { self.underlying[map: 7] }
             set { self.underlying[map: 7] = newValue }
@@ -129,10 +146,13 @@ extension CloudV1 {
         package static var schema: MessageSchema { MessageSchema(tableIndex: 6) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
+        /// A node's pod CIDR.
         package var destinationCidr: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
+        /// The node to send it to. In a list: its name or provider_id and, if the route is to follow changes of it, the
+        /// address in use. A route with neither leads nowhere, and is deleted.
         package var target: CloudV1.Node {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
@@ -144,6 +164,7 @@ extension CloudV1 {
         package static var schema: MessageSchema { MessageSchema(tableIndex: 7) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
+        /// --cluster-name, which tells the clusters of one provider apart.
         package var clusterName: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
@@ -192,6 +213,7 @@ extension CloudV1 {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
+        /// As it was listed.
         package var route: CloudV1.Route {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
@@ -214,14 +236,17 @@ extension CloudV1 {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
+        /// TCP, UDP or SCTP.
         package var `protocol`: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
+        /// The load balancer's.
         package var port: Int32 {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
+        /// The nodes'; 0 with allocateLoadBalancerNodePorts: false.
         package var nodePort: Int32 {
             get { self.underlying[4] }
             set { self.underlying[4] = newValue }
@@ -232,11 +257,14 @@ extension CloudV1 {
         }
     }
 
+    /// A Service of type LoadBalancer. Fields without a comment are those of its spec.
+    ///
     /// martlet.cloud.v1.LoadBalancer
     package struct LoadBalancer: TypedMessage {
         package static var schema: MessageSchema { MessageSchema(tableIndex: 14) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
+        /// The load balancer's identity: "a" and 31 digits of the Service's UID.
         package var name: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
@@ -249,6 +277,7 @@ extension CloudV1 {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
+        /// The Service's, by which users set a provider's own options.
         package var annotations: [String: String] {
             get { self.underlying[map: 4] }
             set { self.underlying[map: 4] = newValue }
@@ -273,6 +302,8 @@ extension CloudV1 {
             get { self.underlying[9] }
             set { self.underlying[9] = newValue }
         }
+        /// Cluster or Local. With Local, a node that answers GET /healthz at health_check_node_port with 200 has
+        /// endpoints, and the others drop the traffic.
         package var externalTrafficPolicy: String {
             get { self.underlying[10] }
             set { self.underlying[10] = newValue }
@@ -281,12 +312,15 @@ extension CloudV1 {
             get { self.underlying[11] }
             set { self.underlying[11] = newValue }
         }
+        /// The Service's status so far.
         package var ingress: [CloudV1.Ingress] {
             get { self.underlying[list: 12] }
             set { self.underlying[list: 12] = newValue }
         }
     }
 
+    /// An IP address or a DNS name of a load balancer.
+    ///
     /// martlet.cloud.v1.Ingress
     package struct Ingress: TypedMessage {
         package static var schema: MessageSchema { MessageSchema(tableIndex: 15) }
@@ -300,6 +334,7 @@ extension CloudV1 {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
+        /// With ip. VIP, the default: packets reach the nodes with this destination. Proxy: with that of the node.
         package var ipMode: String {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
@@ -319,6 +354,7 @@ extension CloudV1 {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
+        /// The backends, by name. They may not be ready: health checks are the load balancer's.
         package var nodes: [CloudV1.Node] {
             get { self.underlying[list: 3] }
             set { self.underlying[list: 3] = newValue }
@@ -330,6 +366,8 @@ extension CloudV1 {
         package static var schema: MessageSchema { MessageSchema(tableIndex: 17) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
+        /// At least one. While the load balancer is being made, fail with UNAVAILABLE: the call is repeated with
+        /// backoff.
         package var ingress: [CloudV1.Ingress] {
             get { self.underlying[list: 1] }
             set { self.underlying[list: 1] = newValue }
@@ -345,6 +383,7 @@ extension CloudV1 {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
+        /// LoadBalancer.name.
         package var name: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
@@ -360,6 +399,7 @@ extension CloudV1 {
 
     /// The methods of martlet.cloud.v1.Identity.
     package enum IdentityService {
+        /// Asked when the manager starts, until it is answered.
         package static let getProviderInfo = RPCMethod<CloudV1.GetProviderInfoRequest, CloudV1.GetProviderInfoResponse>(
             service: "martlet.cloud.v1.Identity", name: "GetProviderInfo",
             clientStreaming: false, serverStreaming: false)
@@ -367,6 +407,7 @@ extension CloudV1 {
 
     /// The methods of martlet.cloud.v1.Instances.
     package enum InstancesService {
+        /// Asked when a node registers, every few minutes after that, and every few seconds while it is not ready.
         package static let getInstance = RPCMethod<CloudV1.GetInstanceRequest, CloudV1.GetInstanceResponse>(
             service: "martlet.cloud.v1.Instances", name: "GetInstance",
             clientStreaming: false, serverStreaming: false)
@@ -374,12 +415,14 @@ extension CloudV1 {
 
     /// The methods of martlet.cloud.v1.Routes.
     package enum RoutesService {
+        /// All routes that CreateRoute has made for the cluster, and no others: those that no node needs are deleted.
         package static let listRoutes = RPCMethod<CloudV1.ListRoutesRequest, CloudV1.ListRoutesResponse>(
             service: "martlet.cloud.v1.Routes", name: "ListRoutes",
             clientStreaming: false, serverStreaming: false)
         package static let createRoute = RPCMethod<CloudV1.CreateRouteRequest, CloudV1.CreateRouteResponse>(
             service: "martlet.cloud.v1.Routes", name: "CreateRoute",
             clientStreaming: false, serverStreaming: false)
+        /// Succeeds if there is no such route.
         package static let deleteRoute = RPCMethod<CloudV1.DeleteRouteRequest, CloudV1.DeleteRouteResponse>(
             service: "martlet.cloud.v1.Routes", name: "DeleteRoute",
             clientStreaming: false, serverStreaming: false)
@@ -387,9 +430,12 @@ extension CloudV1 {
 
     /// The methods of martlet.cloud.v1.LoadBalancers.
     package enum LoadBalancersService {
+        /// Creates the load balancer or makes it as described: after each change of the Service or of the set of nodes,
+        /// and every five minutes.
         package static let ensureLoadBalancer = RPCMethod<CloudV1.EnsureLoadBalancerRequest, CloudV1.EnsureLoadBalancerResponse>(
             service: "martlet.cloud.v1.LoadBalancers", name: "EnsureLoadBalancer",
             clientStreaming: false, serverStreaming: false)
+        /// Succeeds if there is no such load balancer. The Service is kept until it has.
         package static let deleteLoadBalancer = RPCMethod<CloudV1.DeleteLoadBalancerRequest, CloudV1.DeleteLoadBalancerResponse>(
             service: "martlet.cloud.v1.LoadBalancers", name: "DeleteLoadBalancer",
             clientStreaming: false, serverStreaming: false)

@@ -4,6 +4,8 @@
 package enum DRAPluginAPI {}
 
 extension DRAPluginAPI {
+    /// A ResourceClaim; the driver reads its allocation from the API server.
+    ///
     /// k8s.io.kubelet.pkg.apis.dra.v1beta1.Claim
     package struct Claim: TypedMessage {
         package static var schema: MessageSchema { MessageSchema(tableIndex: 520) }
@@ -28,6 +30,7 @@ extension DRAPluginAPI {
         package static var schema: MessageSchema { MessageSchema(tableIndex: 521) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
+        /// The requests of the claim that the device serves; empty for all.
         package var requestNames: [String] {
             get { self.underlying[list: 1] }
             set { self.underlying[list: 1] = newValue }
@@ -40,6 +43,7 @@ extension DRAPluginAPI {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
+        /// Names for the container runtime: `vendor.com/class=name`.
         package var cdiDeviceIds: [String] {
             get { self.underlying[list: 4] }
             set { self.underlying[list: 4] = newValue }
@@ -77,6 +81,7 @@ extension DRAPluginAPI {
         package static var schema: MessageSchema { MessageSchema(tableIndex: 524) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
+        /// By the UID of the claim.
         package var claims: [String: DRAPluginAPI.NodePrepareResourceResponse] {
             get { self.underlying[map: 1] }
             set { self.underlying[map: 1] = newValue }
@@ -110,12 +115,15 @@ extension DRAPluginAPI {
         package static var schema: MessageSchema { MessageSchema(tableIndex: 527) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
+        /// By the UID of the claim.
         package var claims: [String: DRAPluginAPI.NodeUnprepareResourceResponse] {
             get { self.underlying[map: 1] }
             set { self.underlying[map: 1] = newValue }
         }
     }
 
+    /// Both calls are idempotent.
+    ///
     /// The methods of k8s.io.kubelet.pkg.apis.dra.v1beta1.DRAPlugin.
     package enum DRAPluginService {
         package static let nodePrepareResources = RPCMethod<DRAPluginAPI.NodePrepareResourcesRequest, DRAPluginAPI.NodePrepareResourcesResponse>(

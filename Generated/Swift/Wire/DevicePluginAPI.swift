@@ -16,6 +16,7 @@ extension DevicePluginAPI {
         package static var schema: MessageSchema { MessageSchema(tableIndex: 501) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
+        /// PreStartContainer is to be called before each start of a container.
         package var preStartRequired: Bool {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
@@ -35,6 +36,7 @@ extension DevicePluginAPI {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
+        /// The name of the plugin's socket, beside the kubelet's.
         package var endpoint: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
@@ -80,6 +82,7 @@ extension DevicePluginAPI {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
+        /// Healthy or Unhealthy.
         package var health: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
@@ -207,6 +210,7 @@ extension DevicePluginAPI {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
+        /// Some of r, w and m.
         package var permissions: String {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }

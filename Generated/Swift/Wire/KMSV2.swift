@@ -4,11 +4,15 @@
 package enum KMSV2 {}
 
 extension KMSV2 {
+    /// What the encrypted source of a data key is.
+    ///
     /// v2.EncryptedDEKSourceType
     package struct EncryptedDEKSourceType: ProtobufEnum {
         package var rawValue: Int32
         package init(rawValue: Int32) { self.rawValue = rawValue }
+        /// The key itself, for AES-GCM.
         package static let aesGcmKey = EncryptedDEKSourceType(rawValue: 0)
+        /// A seed, from which each value's key is derived.
         package static let hkdfSha256XnonceAesGcmSeed = EncryptedDEKSourceType(rawValue: 1)
     }
 
@@ -24,14 +28,17 @@ extension KMSV2 {
         package static var schema: MessageSchema { MessageSchema(tableIndex: 494) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
+        /// "v2".
         package var version: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
+        /// "ok", or what is wrong.
         package var healthz: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
+        /// The key that the plugin encrypts with now.
         package var keyId: String {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
@@ -47,10 +54,12 @@ extension KMSV2 {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
+        /// Tells requests apart in logs.
         package var uid: String {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
+        /// What the plugin said when it encrypted.
         package var keyId: String {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
@@ -100,12 +109,15 @@ extension KMSV2 {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
+        /// Kept with what is encrypted, and given back to decrypt it.
         package var annotations: [String: [UInt8]] {
             get { self.underlying[map: 3] }
             set { self.underlying[map: 3] = newValue }
         }
     }
 
+    /// A value in the store, behind its prefix.
+    ///
     /// v2.EncryptedObject
     package struct EncryptedObject: TypedMessage {
         package static var schema: MessageSchema { MessageSchema(tableIndex: 499) }

@@ -16,6 +16,7 @@ extension PluginRegistration {
         package static var schema: MessageSchema { MessageSchema(tableIndex: 529) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
+        /// CSIPlugin or DevicePlugin.
         package var type: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
@@ -24,6 +25,7 @@ extension PluginRegistration {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
+        /// The socket to talk to; empty: the one that was asked.
         package var endpoint: String {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }

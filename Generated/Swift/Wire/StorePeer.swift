@@ -17,6 +17,7 @@ extension StorePeer {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
+        /// 0 command, 1 leadership, 2 membership.
         package var kind: UInt32 {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
@@ -40,10 +41,12 @@ extension StorePeer {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
+        /// Whether an election could be won, without starting one.
         package var trial: Bool {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
         }
+        /// The leader itself asked for this election.
         package var transfer: Bool {
             get { self.underlying[4] }
             set { self.underlying[4] = newValue }
@@ -171,6 +174,7 @@ extension StorePeer {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
+        /// Absent: the leader could not confirm that it leads.
         package var index: UInt64 {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
@@ -288,6 +292,8 @@ extension StorePeer {
         package init(underlying: Message) { self.underlying = underlying }
     }
 
+    /// The first chunk announces, the following carry the file, the last seals it.
+    ///
     /// martlet.store.SnapshotChunk
     package struct SnapshotChunk: TypedMessage {
         package static var schema: MessageSchema { MessageSchema(tableIndex: 1181) }
@@ -301,6 +307,7 @@ extension StorePeer {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
+        /// CRC-32C of all data; in the last chunk.
         package var checksum: UInt32 {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
@@ -330,6 +337,7 @@ extension StorePeer {
         package static var schema: MessageSchema { MessageSchema(tableIndex: 1184) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
+        /// Seconds; 0 when the lease has lapsed or never was.
         package var ttl: Int64 {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }

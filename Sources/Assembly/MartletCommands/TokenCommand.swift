@@ -66,7 +66,7 @@ struct TokenCommand: AsyncParsableCommand {
 
         func run() async throws {
             try await self.connection.report { client in
-                let selection = ListOptions(fieldSelector: "type=\(BootstrapToken.secretType)")
+                let selection = ListOptions(fieldSelector: "type=\(CoreV1.SecretType.bootstrapToken)")
                 let secrets = try await client.list(CoreV1.Secret.self, namespace: BootstrapToken.namespace, selection)
                 let rows = secrets.items.compactMap(\.bootstrapToken).map { Self.row($0, now: SystemWallClock().now()) }
                 guard !rows.isEmpty else { return [] }

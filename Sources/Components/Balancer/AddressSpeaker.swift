@@ -86,7 +86,7 @@ struct AddressSpeaker {
     private func addresses(of service: CoreV1.Service) -> [IPAddress] {
         guard self.context.node?.isExcludedFromLoadBalancers == false else { return [] }
         let addresses = service.status.loadBalancer.ingress.compactMap { IPAddress($0.ip) }
-        guard service.spec.externalTrafficPolicy == "Local" else { return addresses }
+        guard service.spec.externalTrafficPolicy == .local else { return addresses }
         return addresses.filter { address in
             let key = "\(service.metadata.namespace)/\(service.metadata.name)/\(address.family.rawValue)"
             return !self.slices.list(by: Self.byServiceAndFamily, key).isEmpty

@@ -105,7 +105,7 @@ struct ZoneEntry: Equatable, Sendable {
         let spec = service.spec
         let texts = spec.clusterIPs.isEmpty ? [spec.clusterIP] : spec.clusterIPs
         let addresses = texts.compactMap(IPAddress.init(_:))
-        if spec.type == "ExternalName" {
+        if spec.type == .externalName {
             if let target = WireName(spec.externalName) { self.add(.alias, value: target.bytes) }
         } else if texts.contains("None") {
             self.add(.headless, value: [])
@@ -127,7 +127,9 @@ struct ZoneEntry: Equatable, Sendable {
             namespace: slice.metadata.namespace
         )
         for port in slice.ports {
-            if let number = port.port { self.addPort(number, name: port.name ?? "", transport: port.protocol ?? "") }
+            if let number = port.port {
+                self.addPort(number, name: port.name ?? "", transport: port.protocol ?? .unset)
+            }
         }
         let sizeWithoutHosts = self.bytes.count
         var seen: Set<[UInt8]> = []
@@ -143,9 +145,9 @@ struct ZoneEntry: Equatable, Sendable {
         self.shrink()
     }
 
-    private mutating func addPort(_ number: Int32, name: String, transport: String) {
+    private mutating func addPort(_ number: Int32, name: String, transport: CoreV1.PortProtocol) {
         guard let number = UInt16(exactly: number) else { return }
-        let labels = name.isEmpty ? nil : WireName("_\(name)._\(transport.nonEmpty ?? "tcp")")
+        let labels = name.isEmpty ? nil : WireName("_\(name)._\(transport.rawValue.nonEmpty ?? "tcp")")
         self.add(.port, name: labels?.bytes ?? [], value: [UInt8(number >> 8), UInt8(number & 0xFF)])
     }
 

@@ -267,7 +267,7 @@ final class KubeletSession: Sendable {
         )
         // If a node condition is set to Unknown, the status is reported again at once.
         cluster.api.nodeInformer.onChange { [statusWakeup = self.tools.statusWakeup] _, node in
-            if node?.status.conditions.contains(where: { $0.status == "Unknown" }) ?? false { statusWakeup.signal() }
+            if node?.status.conditions.contains(where: { $0.status == .unknown }) ?? false { statusWakeup.signal() }
         }
         if let credentials = cluster.credentials {
             group.addPart("certificate manager") { await credentials.run() }

@@ -27,13 +27,13 @@ struct ServiceTable {
     /// The ports of a Service, for each of its cluster addresses.
     func ports(of service: CoreV1.Service, slices: [DiscoveryV1.EndpointSlice]) -> [ServicePort] {
         let spec = service.spec
-        guard spec.type != "ExternalName", service.metadata.labels[Self.proxyNameLabel] == nil else { return [] }
+        guard spec.type != .externalName, service.metadata.labels[Self.proxyNameLabel] == nil else { return [] }
         return IPFamily.allCases.flatMap { family -> [ServicePort] in
             // An IPv4-mapped address is ignored, because the API server never allocates one.
             let texts = (spec.clusterIPs.isEmpty ? [spec.clusterIP] : spec.clusterIPs)
                 .filter { $0.utf8.contains(UInt8(ascii: ":")) == (family == .ipv6) }
             guard let address = Self.addresses(texts, of: family).first else { return [] }
-            return self.ports(of: service, at: address, slices: slices.filter { $0.addressType == family.rawValue })
+            return self.ports(of: service, at: address, slices: slices.filter { $0.addressType == family.addressType })
         }
     }
 
@@ -44,7 +44,7 @@ struct ServiceTable {
     ) -> [ServicePort] {
         let (spec, family) = (service.spec, address.family)
         return spec.ports.compactMap { port in
-            let name = port.protocol.isEmpty ? "tcp" : port.protocol.lowercased()
+            let name = port.protocol.isEmpty ? "tcp" : port.protocol.rawValue.lowercased()
             guard let transport = ServicePort.TransportProtocol(rawValue: name),
                 let number = UInt16(exactly: port.port), number > 0
             else { return nil }
@@ -57,18 +57,18 @@ struct ServiceTable {
                 endpoints: self.endpoints(of: port.name, transport: transport, family: family, slices: slices)
             )
             // With `ipMode: Proxy`, the node's own connections must reach the load balancer too.
-            let balancerAddresses = service.ingressPoints(of: port).filter { $0.ipMode != "Proxy" }.map(\.ip)
+            let balancerAddresses = service.ingressPoints(of: port).filter { $0.ipMode != .proxy }.map(\.ip)
             result.externalAddresses = Self.addresses(spec.externalIPs + balancerAddresses, of: family)
             result.sourceRanges = spec.loadBalancerSourceRanges.compactMap { CIDR($0.filter { !$0.isWhitespace }) }
                 .filter { $0.family == family && !$0.address.isMapped }
             if !result.sourceRanges.isEmpty { result.guardedAddresses = Self.addresses(balancerAddresses, of: family) }
-            if spec.sessionAffinity == "ClientIP" {
+            if spec.sessionAffinity == .clientIP {
                 let seconds = spec.sessionAffinityConfig?.clientIP?.timeoutSeconds ?? Self.affinitySeconds
                 result.affinitySeconds = max(seconds, 1)
             }
-            result.isInternalTrafficLocal = spec.internalTrafficPolicy == "Local"
-            result.isExternalTrafficLocal = spec.externalTrafficPolicy == "Local"
-            if result.isExternalTrafficLocal, spec.type == "LoadBalancer", spec.healthCheckNodePort > 0 {
+            result.isInternalTrafficLocal = spec.internalTrafficPolicy == .local
+            result.isExternalTrafficLocal = spec.externalTrafficPolicy == .local
+            if result.isExternalTrafficLocal, spec.type == .loadBalancer, spec.healthCheckNodePort > 0 {
                 result.healthCheckPort = UInt16(exactly: spec.healthCheckNodePort)
             }
             return result
@@ -86,7 +86,7 @@ struct ServiceTable {
         var areAllHinted = self.zone != nil
         for slice in slices {
             let port = slice.ports.first {
-                ($0.name ?? "") == portName && ($0.protocol ?? "TCP").lowercased() == transport.rawValue
+                ($0.name ?? "") == portName && ($0.protocol ?? .tcp).rawValue.lowercased() == transport.rawValue
             }
             guard let number = port?.port.flatMap({ UInt16(exactly: $0) }) else { continue }
             for endpoint in slice.endpoints {

@@ -7,11 +7,11 @@ enum PodScheduledCondition {
     /// The pod with the condition set; nil where it says so already.
     static func updated(_ pod: CoreV1.Pod, reason: String, message: String, now: Instant) -> CoreV1.Pod? {
         var updated = pod
-        let place = pod.status.conditions.firstIndex { $0.type == "PodScheduled" }
-        var condition = place.map { pod.status.conditions[$0] } ?? CoreV1.PodCondition { $0.type = "PodScheduled" }
-        if condition.status == "False", condition.reason == reason, condition.message == message { return nil }
-        if condition.status != "False" { condition.lastTransitionTime = MetaV1.Time(now) }
-        condition.status = "False"
+        let place = pod.status.conditions.firstIndex { $0.type == .podScheduled }
+        var condition = place.map { pod.status.conditions[$0] } ?? CoreV1.PodCondition { $0.type = .podScheduled }
+        if condition.status == .false, condition.reason == reason, condition.message == message { return nil }
+        if condition.status != .false { condition.lastTransitionTime = MetaV1.Time(now) }
+        condition.status = .false
         condition.reason = reason
         condition.message = message
         if let place {

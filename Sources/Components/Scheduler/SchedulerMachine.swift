@@ -58,7 +58,7 @@ struct SchedulerMachine: ~Copyable {
         // After a relist, a pod and its successor of the same name come as one change.
         let isReplaced = old.map { $0.metadata.uid != pod.uid } ?? false
         let (node, status) = (pod.pod.spec.nodeName, pod.pod.status)
-        let hasEnded = isGone || status.phase == "Succeeded" || status.phase == "Failed"
+        let hasEnded = isGone || status.phase == .succeeded || status.phase == .failed
         if isReplaced || hasEnded { self.remove(pod.key) }
         guard !hasEnded else { return }
         guard node.isEmpty else { return self.place(pod, on: node) }

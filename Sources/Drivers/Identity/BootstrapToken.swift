@@ -5,8 +5,6 @@ internal import Crypto
 package struct BootstrapToken: Hashable, Sendable {
     /// The namespace of the Secrets that hold tokens.
     package static let namespace = "kube-system"
-    /// The type of those Secrets.
-    package static let secretType = "bootstrap.kubernetes.io/token"
     /// The group of every user that a token authenticates.
     package static let group = "system:bootstrappers"
     /// The start of the keys in `cluster-info` that hold signatures; a token's ID follows.

@@ -40,7 +40,7 @@ package struct Write: Hashable, Sendable {
     /// The event to record if the write is rejected.
     package var onFailure: EventNote?
     /// The error reasons that count as success, because nothing is left to do.
-    package var tolerated: Set<StatusReason> = []
+    package var tolerated: Set<MetaV1.StatusReason> = []
 
     /// Describes a change.
     package init(_ action: Action, onSuccess: EventNote? = nil, onFailure: EventNote? = nil) {
@@ -67,7 +67,7 @@ package struct Write: Hashable, Sendable {
     /// Deletes an object, if it is still the one that was read.
     package static func delete<T: TypedMessage>(
         _ object: T,
-        propagation: DeleteOptions.Propagation? = nil,
+        propagation: MetaV1.DeletionPropagation? = nil,
         gracePeriodSeconds: Int64? = nil,
         onSuccess: EventNote? = nil,
         onFailure: EventNote? = nil
@@ -95,7 +95,7 @@ package struct Write: Hashable, Sendable {
     }
 
     /// Returns this write with additional tolerated error reasons.
-    package func tolerating(_ reasons: StatusReason...) -> Write {
+    package func tolerating(_ reasons: MetaV1.StatusReason...) -> Write {
         var write = self
         write.tolerated.formUnion(reasons)
         return write

@@ -33,7 +33,14 @@ struct MessageModel {
             let path = path + [SourceComments.nestedMessages, Int32(index)]
             return MessageModel(nested, scope: fullName, path: path, comments: comments)
         }
-        self.enums = list(raw.enum_type, raw.n_enum_type).map { EnumModel($0, scope: fullName) }
+        self.enums = list(raw.enum_type, raw.n_enum_type).enumerated().map { index, nested in
+            EnumModel(
+                nested,
+                scope: fullName,
+                path: path + [SourceComments.nestedEnums, Int32(index)],
+                comments: comments
+            )
+        }
         self.isMapEntry = raw.options.map { $0.pointee.map_entry != 0 } ?? false
         guard let options = raw.options, let bytes = unknownField(50001, of: options.pointee.base),
             let rules = martlet__message_rules__unpack(nil, bytes.count, bytes)

@@ -18,6 +18,7 @@ struct SchemaModel {
     /// Full protobuf name → place in the schema table.
     private(set) var indices: [String: Int] = [:]
     private(set) var mapEntries: [String: MessageModel] = [:]
+    private(set) var openEnums: [OpenEnumModel] = []
 
     /// - Throws: `PluginError` when `request` is no plugin request.
     init(request: [UInt8]) throws {
@@ -46,6 +47,7 @@ struct SchemaModel {
             }
         }
         for (index, message) in self.messages.enumerated() { self.indices[message.fullName] = index }
+        self.openEnums = OpenEnumModel.all(in: self.files)
     }
 }
 
@@ -70,8 +72,12 @@ struct FileModel {
         self.messages = list(raw.message_type, raw.n_message_type).enumerated().map { index, message in
             MessageModel(message, scope: package, path: [SourceComments.messages, Int32(index)], comments: comments)
         }
-        self.enums = list(raw.enum_type, raw.n_enum_type).map { EnumModel($0, scope: package) }
-        self.services = list(raw.service, raw.n_service).map { ServiceModel($0, scope: package) }
+        self.enums = list(raw.enum_type, raw.n_enum_type).enumerated().map { index, enumeration in
+            EnumModel(enumeration, scope: package, path: [SourceComments.enums, Int32(index)], comments: comments)
+        }
+        self.services = list(raw.service, raw.n_service).enumerated().map { index, service in
+            ServiceModel(service, scope: package, path: [SourceComments.services, Int32(index)], comments: comments)
+        }
         guard let options = raw.options, let rules = unknownField(50001, of: options.pointee.base),
             let file = martlet__file_rules__unpack(nil, rules.count, rules)
         else { return }
@@ -90,12 +96,16 @@ struct FileModel {
 struct EnumModel {
     var name: String
     var fullName: String
-    var cases: [(name: String, number: Int32)]
+    var cases: [(name: String, number: Int32, description: String?)]
+    var description: String?
 
-    init(_ raw: Google__Protobuf__EnumDescriptorProto, scope: String) {
+    init(_ raw: Google__Protobuf__EnumDescriptorProto, scope: String, path: [Int32], comments: SourceComments) {
+        self.description = comments[path]
         self.name = text(raw.name)
         self.fullName = scope + "." + self.name
-        self.cases = list(raw.value, raw.n_value).map { (text($0.name), $0.number) }
+        self.cases = list(raw.value, raw.n_value).enumerated().map { index, value in
+            (text(value.name), value.number, comments[path + [SourceComments.cases, Int32(index)]])
+        }
     }
 }
 
@@ -106,22 +116,26 @@ struct ServiceModel {
         var response: String
         var clientStreaming: Bool
         var serverStreaming: Bool
+        var description: String?
     }
 
     var name: String
     var fullName: String
     var methods: [Method]
+    var description: String?
 
-    init(_ raw: Google__Protobuf__ServiceDescriptorProto, scope: String) {
+    init(_ raw: Google__Protobuf__ServiceDescriptorProto, scope: String, path: [Int32], comments: SourceComments) {
+        self.description = comments[path]
         self.name = text(raw.name)
         self.fullName = scope + "." + self.name
-        self.methods = list(raw.method, raw.n_method).map {
+        self.methods = list(raw.method, raw.n_method).enumerated().map { index, method in
             Method(
-                name: text($0.name),
-                request: String(text($0.input_type).dropFirst()),
-                response: String(text($0.output_type).dropFirst()),
-                clientStreaming: $0.client_streaming != 0,
-                serverStreaming: $0.server_streaming != 0
+                name: text(method.name),
+                request: String(text(method.input_type).dropFirst()),
+                response: String(text(method.output_type).dropFirst()),
+                clientStreaming: method.client_streaming != 0,
+                serverStreaming: method.server_streaming != 0,
+                description: comments[path + [SourceComments.methods, Int32(index)]]
             )
         }
     }

@@ -7,6 +7,13 @@ struct SourceComments {
     static let messages: Int32 = 4
     static let fields: Int32 = 2
     static let nestedMessages: Int32 = 3
+    /// `FileDescriptorProto.enum_type`, `DescriptorProto.enum_type` and `EnumDescriptorProto.value`.
+    static let enums: Int32 = 5
+    static let nestedEnums: Int32 = 4
+    static let cases: Int32 = 2
+    /// `FileDescriptorProto.service` and `ServiceDescriptorProto.method`.
+    static let services: Int32 = 6
+    static let methods: Int32 = 2
 
     private var comments: [[Int32]: String] = [:]
 

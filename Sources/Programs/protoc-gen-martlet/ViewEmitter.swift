@@ -6,9 +6,12 @@ struct ViewEmitter {
     func emit() -> String {
         var out = "// Made by protoc-gen-martlet from \(self.file.path). Do not edit.\n"
         if self.file.swiftTarget != "Wire" { out += "package import Wire\n" }
-        out += "\n/// The messages of \(self.file.package).\npackage enum \(self.file.swiftNamespace) {}\n\n"
+        let openEnums = self.model.openEnums.filter { $0.namespace == self.file.swiftNamespace }
+        out += "\n/// The messages of \(self.file.package).\n" + (openEnums.isEmpty ? "" : "@usableFromInline ")
+        out += "package enum \(self.file.swiftNamespace) {}\n\n"
         out += "extension \(self.file.swiftNamespace) {\n"
         for enumeration in self.file.enums { out += self.view(enumeration, "    ") + "\n" }
+        for enumeration in openEnums { out += self.view(enumeration, "    ") + "\n" }
         for message in self.file.messages { out += self.view(message, "    ") + "\n" }
         for service in self.file.services { out += self.view(service, "    ") + "\n" }
         return out + "}\n"
@@ -16,18 +19,34 @@ struct ViewEmitter {
 
     private func view(_ enumeration: EnumModel, _ indent: String) -> String {
         let name = swiftTypeName(enumeration.name)
-        var out = "\(indent)/// \(enumeration.fullName)\n\(indent)package struct \(name): ProtobufEnum {\n"
+        var out = documentation([enumeration.description, enumeration.fullName], indent)
+        out += "\(indent)package struct \(name): ProtobufEnum {\n"
         out += "\(indent)    package var rawValue: Int32\n"
         out += "\(indent)    package init(rawValue: Int32) { self.rawValue = rawValue }\n"
-        for (label, number) in enumeration.cases {
+        for (label, number, description) in enumeration.cases {
+            out += documentation([description], indent + "    ")
             out += "\(indent)    package static let \(escaped(camel(label))) = \(name)(rawValue: \(number))\n"
+        }
+        return out + "\(indent)}\n"
+    }
+
+    /// Everything is inlinable, so that a comparison in another module compiles to one with a string literal.
+    private func view(_ enumeration: OpenEnumModel, _ indent: String) -> String {
+        let fields = enumeration.fields.map { "`\($0)`" }.joined(separator: ", ")
+        var out = documentation(["The values of \(fields)."], indent)
+        out += "\(indent)@usableFromInline package struct \(enumeration.name): OpenEnum {\n"
+        out += "\(indent)    @usableFromInline package let rawValue: String\n"
+        out += "\(indent)    @inlinable package init(rawValue: String) { self.rawValue = rawValue }\n"
+        for value in enumeration.values where !value.isEmpty {
+            let name = escaped(valueName(value))
+            out += "\(indent)    @inlinable package static var \(name): Self { Self(rawValue: \"\(value)\") }\n"
         }
         return out + "\(indent)}\n"
     }
 
     private func view(_ message: MessageModel, _ indent: String) -> String {
         let inner = indent + "    "
-        var out = "\(indent)/// \(message.fullName)\n"
+        var out = documentation([message.description, message.fullName], indent)
         out += "\(indent)package struct \(swiftTypeName(message.name)): TypedMessage {\n"
         let index = self.model.indices[message.fullName] ?? 0
         out += "\(inner)package static var schema: MessageSchema { MessageSchema(tableIndex: \(index)) }\n"
@@ -41,7 +60,8 @@ struct ViewEmitter {
 
     private func property(_ field: FieldModel, _ indent: String) -> String {
         let name = escaped(propertyName(field))
-        var type = self.swiftType(field.type, field.typeName)
+        let openEnum = self.model.openEnums.first { $0.isType(of: field) }?.swiftName
+        var type = openEnum ?? self.swiftType(field.type, field.typeName)
         var access = "\(field.number)"
         if let entry = self.model.mapEntries[field.typeName] {
             type = "[String: \(self.swiftType(entry.fields[1].type, entry.fields[1].typeName))]"
@@ -53,10 +73,18 @@ struct ViewEmitter {
             type += "?"
             access = "optional: " + access
         }
+        var (read, written) = ("self.underlying[\(access)]", "newValue")
+        // An open enum is accessed as a string, for which the subscripts are specialized.
+        if let openEnum, field.isRepeated || type.hasSuffix("?") {
+            read += ".map(\(openEnum).init(rawValue:))"
+            written += field.isRepeated ? ".map { $0.rawValue }" : "?.rawValue"
+        } else if let openEnum {
+            (read, written) = ("\(openEnum)(rawValue: \(read))", "newValue.rawValue")
+        }
         return """
-            \(indent)package var \(name): \(type) {
-            \(indent)    get { self.underlying[\(access)] }
-            \(indent)    set { self.underlying[\(access)] = newValue }
+            \(documentation([field.description], indent))\(indent)package var \(name): \(type) {
+            \(indent)    get { \(read) }
+            \(indent)    set { self.underlying[\(access)] = \(written) }
             \(indent)}
 
             """
@@ -65,11 +93,13 @@ struct ViewEmitter {
     private func view(_ service: ServiceModel, _ indent: String) -> String {
         let base = service.name.hasSuffix("Service") ? service.name : service.name + "Service"
         let name = base == "HealthService" ? "Health" : base
-        var out = "\(indent)/// The methods of \(service.fullName).\n\(indent)package enum \(name) {\n"
+        var out = documentation([service.description, "The methods of \(service.fullName)."], indent)
+        out += "\(indent)package enum \(name) {\n"
         for method in service.methods {
             let request = self.model.swiftNames[method.request] ?? method.request
             let response = self.model.swiftNames[method.response] ?? method.response
             let label = escaped(lowerFirst(method.name))
+            out += documentation([method.description], indent + "    ")
             out += """
                 \(indent)    package static let \(label) = RPCMethod<\(request), \(response)>(
                 \(indent)        service: "\(service.fullName)", name: "\(method.name)",
@@ -93,6 +123,26 @@ struct ViewEmitter {
         default: self.model.swiftNames[typeName] ?? typeName
         }
     }
+}
+
+/// A doc comment of the paragraphs that exist, wrapped at 120 columns.
+private func documentation(_ paragraphs: [String?], _ indent: String) -> String {
+    let start = indent + "///"
+    return paragraphs.compactMap { $0 }.map { paragraph in
+        var (out, line) = ("", start)
+        for word in paragraph.split(separator: " ") {
+            if line != start, line.count + 1 + word.count > 120 { (out, line) = (out + line + "\n", start) }
+            line += " " + word
+        }
+        return out + line + "\n"
+    }.joined(separator: start + "\n")
+}
+
+/// A fixed value's Swift name: "NoSchedule" → "noSchedule", "kubernetes.io/basic-auth" → "basicAuth".
+private func valueName(_ value: String) -> String {
+    if let name = OpenEnumNames.values[value] { return name }
+    let words = value.split(separator: "/").suffix(1).joined().split { !$0.isLetter && !$0.isNumber }
+    return camel(words.joined(separator: "_"))
 }
 
 /// A field's Swift name: its JSON name where that is an identifier, else its protobuf name in camel case.

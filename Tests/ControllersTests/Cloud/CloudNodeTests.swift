@@ -27,7 +27,7 @@ struct CloudNodeTests {
 
     private static func setReady(_ status: String, in cluster: inout Simulation) {
         cluster.change(CoreV1.Node.self, Self.key) {
-            $0.status.conditions = [CoreV1.NodeCondition { ($0.type, $0.status) = ("Ready", status) }]
+            $0.status.conditions = [CoreV1.NodeCondition { ($0.type, $0.status) = ("Ready", .init(rawValue: status)) }]
         }
         cluster.settle()
     }

@@ -54,7 +54,7 @@ struct SimulatedNodes {
     private static func ready(_ status: String, at now: Instant) -> CoreV1.NodeCondition {
         CoreV1.NodeCondition {
             $0.type = "Ready"
-            $0.status = status
+            $0.status = .init(rawValue: status)
             $0.lastHeartbeatTime = MetaV1.Time(now)
         }
     }
@@ -151,7 +151,9 @@ struct SimulatedNodes {
         guard !["Succeeded", "Failed"].contains(pod.status.phase) else { return }
         let step = min(2, self.progress[pod.metadata.uid].map { $0 + 1 } ?? 0)
         self.progress[pod.metadata.uid] = step
-        let (phase, readiness) = (step > 0 ? "Running" : "Pending", step > 1 ? "True" : "False")
+        let (phase, readiness): (CoreV1.PodPhase, MetaV1.ConditionStatus) = (
+            step > 0 ? .running : .pending, step > 1 ? .true : .false
+        )
         let old = pod.status.conditions.first { $0.type == "Ready" }
         guard pod.status.phase != phase || old?.status != readiness else { return }
         let now = MetaV1.Time(self.simulation.now)

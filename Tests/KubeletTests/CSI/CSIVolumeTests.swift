@@ -23,7 +23,7 @@ struct CSIVolumeTests {
     private func volume(_ modes: [String], block: Bool = false) throws -> CSIVolume {
         let volume = CoreV1.PersistentVolume {
             $0.metadata.name = "pv"
-            $0.spec.accessModes = modes
+            $0.spec.accessModes = modes.map { .init(rawValue: $0) }
             $0.spec.volumeMode = block ? "Block" : "Filesystem"
             $0.spec.mountOptions = ["noatime"]
             $0.spec.persistentVolumeSource.csi = CoreV1.CSIPersistentVolumeSource {

@@ -145,7 +145,7 @@ struct EvictionChoiceTests {
     @Test func disruptionReachesTheServerBesideWhatOthersSaid() {
         func condition(_ type: String, _ message: String = "") -> CoreV1.PodCondition {
             CoreV1.PodCondition {
-                $0.type = type
+                $0.type = .init(rawValue: type)
                 $0.message = message
             }
         }

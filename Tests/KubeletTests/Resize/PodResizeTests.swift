@@ -17,7 +17,7 @@ struct PodResizeTests {
         if let resource {
             pod.spec.containers[0].resizePolicy = [
                 CoreV1.ContainerResizePolicy {
-                    $0.resourceName = resource
+                    $0.resourceName = .init(rawValue: resource)
                     $0.restartPolicy = "RestartContainer"
                 }
             ]

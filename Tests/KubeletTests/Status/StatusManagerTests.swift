@@ -6,7 +6,9 @@ import Wire
 
 /// The kubelet's word about a pod against what others make of it in the API server.
 struct StatusManagerTests {
-    private static func condition(_ type: String, _ status: String) -> CoreV1.PodCondition {
+    private static func condition(_ type: CoreV1.PodConditionType, _ status: MetaV1.ConditionStatus)
+        -> CoreV1.PodCondition
+    {
         CoreV1.PodCondition {
             $0.type = type
             $0.status = status

@@ -93,7 +93,7 @@ struct DefaultsTests {
         ("<registry>/Repo", "IfNotPresent"), ("Repo", "IfNotPresent"), ("x:", "IfNotPresent"), ("", "IfNotPresent"),
     ])
     func pullPolicyByTag(image: String, policy: String) {
-        #expect(ConditionalDefaults.pullPolicy(of: image) == policy)
+        #expect(ConditionalDefaults.pullPolicy(of: image).rawValue == policy)
     }
 
     @Test func servicesGetTheirType() throws {

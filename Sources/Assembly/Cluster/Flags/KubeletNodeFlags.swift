@@ -45,14 +45,14 @@ struct KubeletNodeFlags: ParsableArguments {
         return labels
     }
 
-    private static let effects = ["NoSchedule", "PreferNoSchedule", "NoExecute"]
+    private static let effects: [CoreV1.TaintEffect] = [.noSchedule, .preferNoSchedule, .noExecute]
 
     static func taints(_ text: String, flag: String) throws -> [CoreV1.Taint] {
         try text.split(separator: ",").map { item in
             let halves = item.split(separator: ":", omittingEmptySubsequences: false).map(String.init)
-            guard halves.count == 2, Self.effects.contains(halves[1]) else {
+            guard halves.count == 2, Self.effects.contains(.init(rawValue: halves[1])) else {
                 throw ValidationError(
-                    "\(flag) \"\(item)\" must end in one of :\(Self.effects.joined(separator: ", :"))"
+                    "\(flag) \"\(item)\" must end in one of :\(Self.effects.map(\.rawValue).joined(separator: ", :"))"
                 )
             }
             let pair = halves[0].split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false).map(String.init)
@@ -64,7 +64,7 @@ struct KubeletNodeFlags: ParsableArguments {
             return CoreV1.Taint {
                 $0.key = pair[0]
                 $0.value = value
-                $0.effect = halves[1]
+                $0.effect = .init(rawValue: halves[1])
             }
         }
     }

@@ -52,18 +52,18 @@ struct UserAccess: Sendable {
             CertificatesV1.CertificateSigningRequest {
                 ($0.metadata.generateName, $0.spec.request) = ("user-", Array(pem.utf8))
                 $0.spec.signerName = "kubernetes.io/kube-apiserver-client"
-                $0.spec.usages = ["digital signature", "client auth"]
+                $0.spec.usages = [.digitalSignature, .clientAuth]
                 $0.spec.expirationSeconds = Int32(self.seconds)
             }
         )
         request.status.conditions = [
             CertificatesV1.CertificateSigningRequestCondition {
-                ($0.type, $0.status, $0.reason) = ("Approved", "True", "MartletKubeconfig")
+                ($0.type, $0.status, $0.reason) = (.approved, .true, "MartletKubeconfig")
             }
         ]
         request = try await client.update(request, subresource: "approval")
         while request.status.certificate.isEmpty {
-            if let failure = request.status.conditions.first(where: { $0.type == "Failed" }) {
+            if let failure = request.status.conditions.first(where: { $0.type == .failed }) {
                 throw BootstrapError(.notReady, "the cluster did not sign the certificate: \(failure.message)")
             }
             try await SystemWallClock().sleep(for: .milliseconds(50))

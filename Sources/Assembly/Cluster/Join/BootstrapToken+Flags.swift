@@ -31,7 +31,7 @@ extension BootstrapToken.Record {
         CoreV1.Secret {
             $0.metadata.namespace = BootstrapToken.namespace
             $0.metadata.name = BootstrapToken.secretName(id: self.token.id)
-            $0.type = BootstrapToken.secretType
+            $0.type = .bootstrapToken
             $0.data = self.data
         }
     }

@@ -217,7 +217,7 @@ package struct NodeJoin {
         for node in nodes {
             let name = node.metadata.name
             if name == own.nodeName {
-                guard !isKnown, node.readyCondition?.status == "True" else { continue }
+                guard !isKnown, node.readyCondition?.status == .true else { continue }
                 throw BootstrapError(
                     .badOption,
                     "a Ready node has the name \(name): if this machine is or replaces that node, repeat the command "

@@ -12,7 +12,7 @@ enum AdminPolicyDefinitions {
         for spec in [Self.admin, Self.baseline] {
             var definition = APIExtensionsV1.CustomResourceDefinition()
             definition.spec = try .init(json: YAMLReader.value(Array(spec.utf8)).encoded)
-            (definition.spec.group, definition.spec.scope) = ("policy.networking.k8s.io", "Cluster")
+            (definition.spec.group, definition.spec.scope) = ("policy.networking.k8s.io", .cluster)
             definition.metadata.name = "\(definition.spec.names.plural).\(definition.spec.group)"
             // Groups below k8s.io have to name the review of their API.
             definition.metadata.annotations = [

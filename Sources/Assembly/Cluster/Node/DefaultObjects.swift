@@ -131,10 +131,10 @@ struct DefaultObjects: Sendable {
             "k8s-app": "kube-dns", "kubernetes.io/cluster-service": "true", "kubernetes.io/name": "CoreDNS",
         ]
         service.spec.clusterIP = self.options.dnsServiceAddress
-        service.spec.type = "ClusterIP"
+        service.spec.type = .clusterIP
         service.spec.ports = [
-            Self.port("dns", transport: "UDP", number: 53, target: self.options.dnsPort),
-            Self.port("dns-tcp", transport: "TCP", number: 53, target: self.options.dnsPort),
+            Self.port("dns", transport: .udp, number: 53, target: self.options.dnsPort),
+            Self.port("dns-tcp", transport: .tcp, number: 53, target: self.options.dnsPort),
         ]
         return service
     }
@@ -145,8 +145,8 @@ struct DefaultObjects: Sendable {
             $0.metadata.namespace = "kube-system"
             $0.metadata.name = "kube-dns"
             $0.metadata.labels = [DiscoveryV1.EndpointSlice.serviceNameLabel: "kube-dns"]
-            $0.addressType = self.options.serviceRange.family.rawValue
-            $0.ports = [("dns", "UDP"), ("dns-tcp", "TCP")].map { name, transport in
+            $0.addressType = self.options.serviceRange.family.addressType
+            $0.ports = [("dns", CoreV1.PortProtocol.udp), ("dns-tcp", .tcp)].map { name, transport in
                 DiscoveryV1.EndpointPort {
                     $0.name = name
                     $0.protocol = transport
@@ -162,7 +162,9 @@ struct DefaultObjects: Sendable {
         }
     }
 
-    private static func port(_ name: String, transport: String, number: Int, target: Int) -> CoreV1.ServicePort {
+    private static func port(_ name: String, transport: CoreV1.PortProtocol, number: Int, target: Int)
+        -> CoreV1.ServicePort
+    {
         var port = CoreV1.ServicePort()
         port.name = name
         port.protocol = transport

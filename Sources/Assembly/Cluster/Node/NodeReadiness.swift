@@ -40,7 +40,7 @@ struct NodeReadiness: Sendable {
     func wait(after last: CoreV1.NodeCondition?) async throws {
         while true {
             let report = try await self.report()
-            let isReady = report?.status == "True" || (report != nil && self.awaitsNetwork)
+            let isReady = report?.status == .true || (report != nil && self.awaitsNetwork)
             if isReady, report?.lastHeartbeatTime != last?.lastHeartbeatTime { return }
             try await self.clock.sleep(for: Self.pollInterval)
         }
@@ -48,5 +48,5 @@ struct NodeReadiness: Sendable {
 }
 
 extension CoreV1.Node {
-    var readyCondition: CoreV1.NodeCondition? { self.status.conditions.first { $0.type == "Ready" } }
+    var readyCondition: CoreV1.NodeCondition? { self.status.conditions.first { $0.type == .ready } }
 }

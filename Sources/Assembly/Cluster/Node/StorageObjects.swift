@@ -41,7 +41,7 @@ enum StorageObjects {
         let driver = StorageV1.CSIDriver {
             $0.metadata.name = CSI.LocalDriver.name
             $0.spec.attachRequired = false
-            $0.spec.fsGroupPolicy = "File"
+            $0.spec.fsGroupPolicy = .file
         }
         try await DefaultObjects.keep(driver, client, cache: caches?.drivers) {
             $0.spec.attachRequired == false ? $0 : nil
@@ -61,7 +61,7 @@ enum StorageObjects {
                 $0.metadata.annotations[VolumeAnnotation.defaultClass[0]] = "true"
             }
             $0.provisioner = CSI.LocalDriver.name
-            $0.volumeBindingMode = "WaitForFirstConsumer"
+            $0.volumeBindingMode = .waitForFirstConsumer
             $0.allowVolumeExpansion = true
         }
     }

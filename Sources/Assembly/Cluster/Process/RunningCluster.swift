@@ -89,7 +89,7 @@ struct RunningCluster {
             let node = await Self.result { try await client.get(CoreV1.Node.self, name: self.options.nodeName) }
             await client.shutdown()
             let ready = try node.get().readyCondition
-            if ready?.status == "True" || ready != nil && self.options.hasExternalNetwork { return nil }
+            if ready?.status == .true || ready != nil && self.options.hasExternalNetwork { return nil }
             return Problem(text: "its node is not ready: \(ready?.message ?? "nothing is known of it")")
         } catch {
             return Problem(text: "\(error)")

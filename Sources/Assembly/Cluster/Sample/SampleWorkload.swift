@@ -121,12 +121,12 @@ package struct SampleWorkload {
         var container = CoreV1.Container()
         container.name = Self.name
         container.image = SampleImage.name
-        container.imagePullPolicy = "IfNotPresent"
+        container.imagePullPolicy = .ifNotPresent
         // The server is the first process of its pod and has no handler for SIGTERM: there is nothing to wait for.
         deployment.spec.template.spec.terminationGracePeriodSeconds = 1
         var port = CoreV1.ContainerPort()
         port.containerPort = Int32(SampleImage.port)
-        port.protocol = "TCP"
+        port.protocol = .tcp
         container.ports = [port]
         container.livenessProbe = self.probe
         container.readinessProbe = self.probe
@@ -138,10 +138,10 @@ package struct SampleWorkload {
         var service = CoreV1.Service()
         service.metadata.namespace = "default"
         service.metadata.name = Self.name
-        service.spec.type = "NodePort"
+        service.spec.type = .nodePort
         service.spec.selector = ["app": Self.name]
         var port = CoreV1.ServicePort()
-        port.protocol = "TCP"
+        port.protocol = .tcp
         port.port = 80
         port.targetPort.intVal = Int32(SampleImage.port)
         port.nodePort = Int32(Self.nodePort)

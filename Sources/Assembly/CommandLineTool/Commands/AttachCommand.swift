@@ -26,7 +26,7 @@ struct AttachCommand: SessionCommand {
         }
         let pod = try await target.pod(for: .attaching, timeout: timeout, failure: "cannot attach to", session).pod
         let phase = pod.status.phase
-        guard phase != "Succeeded", phase != "Failed" else {
+        guard phase != .succeeded, phase != .failed else {
             throw CommandError("cannot attach a container in a completed pod; current phase is \(phase)")
         }
         let attachment = PodAttachment(

@@ -157,7 +157,7 @@ struct DeleteCommand: SessionCommand {
         }
     }
 
-    private var propagation: DeleteOptions.Propagation {
+    private var propagation: MetaV1.DeletionPropagation {
         get throws {
             switch self.cascade {
             case "background", "true": return .background

@@ -32,7 +32,7 @@ struct PortForwardCommand: SessionCommand {
         }
         let ports = try names.resolve(Array(self.arguments.dropFirst()))
         pod = try await session.client.get(namespace: pod.metadata.namespace, name: pod.metadata.name)
-        guard pod.status.phase == "Running" else {
+        guard pod.status.phase == .running else {
             throw CommandError(
                 "unable to forward port because pod is not running. Current status=\(pod.status.phase)"
             )

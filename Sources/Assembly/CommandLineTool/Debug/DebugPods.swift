@@ -6,7 +6,6 @@ internal import Wire
 
 /// Builds the containers and pods with which a pod or a node is debugged.
 struct DebugPods {
-    private static let readFile = "File"
 
     var options: DebugOptions
     var profile: DebugProfile
@@ -36,10 +35,10 @@ struct DebugPods {
             $0.name = name
             $0.env = environment
             $0.image = self.options.image
-            $0.imagePullPolicy = self.options.imagePullPolicy
+            $0.imagePullPolicy = .init(rawValue: self.options.imagePullPolicy)
             $0.stdin = self.options.stdin
             $0.tty = self.options.tty
-            $0.terminationMessagePolicy = Self.readFile
+            $0.terminationMessagePolicy = .file
             if self.options.argumentsOnly { $0.args = self.command } else { $0.command = self.command }
         }
     }
@@ -82,8 +81,8 @@ struct DebugPods {
             $0.metadata.namespace = namespace
             $0.spec.containers = [whole]
             $0.spec.nodeName = node
-            $0.spec.restartPolicy = "Never"
-            $0.spec.tolerations = [CoreV1.Toleration { $0.`operator` = "Exists" }]
+            $0.spec.restartPolicy = .never
+            $0.spec.tolerations = [CoreV1.Toleration { $0.`operator` = .exists }]
         }
         self.profile.apply(toNodePod: &pod)
         return pod
@@ -117,7 +116,7 @@ struct DebugPods {
             pod.spec.containers.append(
                 CoreV1.Container {
                     $0.name = name
-                    $0.terminationMessagePolicy = Self.readFile
+                    $0.terminationMessagePolicy = .file
                 }
             )
         }
@@ -139,7 +138,9 @@ struct DebugPods {
         let environment = try self.options.environment
         if !environment.isEmpty { container.env = environment }
         if !self.options.image.isEmpty { container.image = self.options.image }
-        if !self.options.imagePullPolicy.isEmpty { container.imagePullPolicy = self.options.imagePullPolicy }
+        if !self.options.imagePullPolicy.isEmpty {
+            container.imagePullPolicy = .init(rawValue: self.options.imagePullPolicy)
+        }
         container.stdin = self.options.stdin
         container.tty = self.options.tty
         self.profile.apply(to: &container, isOnNode: false)

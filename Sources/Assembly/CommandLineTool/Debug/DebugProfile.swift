@@ -19,7 +19,7 @@ enum DebugProfile: String, Sendable, CaseIterable {
                 $0.runAsNonRoot = true
                 $0.capabilities = CoreV1.Capabilities { $0.drop = ["ALL"] }
                 $0.allowPrivilegeEscalation = false
-                $0.seccompProfile = CoreV1.SeccompProfile { $0.type = "RuntimeDefault" }
+                $0.seccompProfile = CoreV1.SeccompProfile { $0.type = .runtimeDefault }
             }
         case .sysadmin:
             var context = container.securityContext ?? CoreV1.SecurityContext()

@@ -21,7 +21,7 @@ extension Description {
         }
         let counts = "\(status.currentReplicas) current / \(status.desiredReplicas) desired"
         self.line(0, "\(spec.scaleTargetRef.kind) pods:", counts)
-        let rows = status.conditions.map { [$0.type, $0.status, $0.reason, $0.message] }
+        let rows = status.conditions.map { [$0.type.rawValue, $0.status.rawValue, $0.reason, $0.message] }
         if !rows.isEmpty { self.table("Conditions:", header: ["Type", "Status", "Reason", "Message"], rows: rows) }
     }
 
@@ -65,7 +65,7 @@ extension Description {
         self.line(1, title)
         if let seconds = rules.stabilizationWindowSeconds { self.line(2, "Stabilization Window: \(seconds) seconds") }
         guard !rules.policies.isEmpty else { return }
-        self.line(2, "Select Policy: \(rules.selectPolicy ?? "Max")")
+        self.line(2, "Select Policy: \(rules.selectPolicy ?? .max)")
         self.line(2, "Policies:")
         for policy in rules.policies {
             self.line(3, "- Type: \(policy.type)", "Value: \(policy.value)", "Period: \(policy.periodSeconds) seconds")

@@ -17,7 +17,7 @@ extension Description {
         self.line(0, "Name:", priority.metadata.name)
         self.line(0, "Value:", "\(priority.value)")
         self.line(0, "GlobalDefault:", "\(priority.globalDefault)")
-        self.line(0, "PreemptionPolicy:", priority.preemptionPolicy ?? "")
+        self.line(0, "PreemptionPolicy:", priority.preemptionPolicy?.rawValue ?? "")
         self.line(0, "Description:", priority.description)
         self.line(0, "Annotations:", Describing.inOneLine(priority.metadata.annotations))
     }
@@ -35,8 +35,8 @@ extension Description {
             self.line(0, "MountOptions:")
         }
         for option in storage.mountOptions { self.line(1, option) }
-        if let policy = storage.reclaimPolicy { self.line(0, "ReclaimPolicy:", policy) }
-        if let mode = storage.volumeBindingMode { self.line(0, "VolumeBindingMode:", mode) }
+        if let policy = storage.reclaimPolicy { self.line(0, "ReclaimPolicy:", policy.rawValue) }
+        if let mode = storage.volumeBindingMode { self.line(0, "VolumeBindingMode:", mode.rawValue) }
         if !storage.allowedTopologies.isEmpty { self.line(0, "AllowedTopologies:", "") }
         for (index, term) in storage.allowedTopologies.enumerated() {
             let expressions = term.matchLabelExpressions.map { "\($0.key) in [\($0.values.joined(separator: ", "))]" }

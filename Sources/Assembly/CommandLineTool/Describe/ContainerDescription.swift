@@ -101,7 +101,7 @@ struct ContainerDescription {
         if let exec = handler.exec { return "exec [\(exec.command.joined(separator: " "))] \(timing)" }
         if let get = handler.httpGet {
             let port = Describing.text(get.port)
-            return "http-get \(get.scheme.lowercased())://\(get.host):\(port)\(get.path) \(timing)"
+            return "http-get \(get.scheme.rawValue.lowercased())://\(get.host):\(port)\(get.path) \(timing)"
         }
         if let socket = handler.tcpSocket {
             return "tcp-socket \(socket.host):\(Describing.text(socket.port)) \(timing)"

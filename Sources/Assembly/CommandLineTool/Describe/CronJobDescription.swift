@@ -13,7 +13,7 @@ struct CronJobDescription {
         }
         out.head(self.job.metadata)
         out.line(0, "Schedule:", spec.schedule)
-        out.line(0, "Concurrency Policy:", spec.concurrencyPolicy)
+        out.line(0, "Concurrency Policy:", spec.concurrencyPolicy.rawValue)
         out.line(0, "Suspend:", spec.suspend.map { $0 ? "True" : "False" } ?? "<unset>")
         out.line(0, "Successful Job History Limit:", number(spec.successfulJobsHistoryLimit))
         out.line(0, "Failed Job History Limit:", number(spec.failedJobsHistoryLimit))

@@ -23,7 +23,7 @@ struct DeploymentDescription {
             "\(spec.replicas ?? 1) desired | \(status.updatedReplicas) updated | \(status.replicas) total | "
             + "\(status.availableReplicas) available | \(status.unavailableReplicas) unavailable"
         out.line(0, "Replicas:", counts)
-        out.line(0, "StrategyType:", spec.strategy.type)
+        out.line(0, "StrategyType:", spec.strategy.type.rawValue)
         out.line(0, "MinReadySeconds:", String(spec.minReadySeconds))
         if let rolling = spec.strategy.rollingUpdate {
             let unavailable = rolling.maxUnavailable.map(Describing.text) ?? ""
@@ -32,7 +32,7 @@ struct DeploymentDescription {
         }
         out.template(spec.template)
         if !status.conditions.isEmpty {
-            let rows = status.conditions.map { [$0.type, $0.status, $0.reason] }
+            let rows = status.conditions.map { [$0.type.rawValue, $0.status.rawValue, $0.reason] }
             out.table("Conditions:", header: ["Type", "Status", "Reason"], rows: rows)
         }
         let newest = self.sets.filter { $0.metadata.annotations[Self.revision] == metadata.annotations[Self.revision] }

@@ -108,9 +108,9 @@ enum Describing {
     }
 
     /// "RWO,ROX": access modes as they are shown everywhere.
-    static func accessModes(_ modes: [String]) -> String {
-        let short = [
-            ("ReadWriteOnce", "RWO"), ("ReadOnlyMany", "ROX"), ("ReadWriteMany", "RWX"), ("ReadWriteOncePod", "RWOP"),
+    static func accessModes(_ modes: [CoreV1.PersistentVolumeAccessMode]) -> String {
+        let short: [(CoreV1.PersistentVolumeAccessMode, String)] = [
+            (.readWriteOnce, "RWO"), (.readOnlyMany, "ROX"), (.readWriteMany, "RWX"), (.readWriteOncePod, "RWOP"),
         ]
         return short.filter { modes.contains($0.0) }.map(\.1).joined(separator: ",")
     }
@@ -140,8 +140,8 @@ enum Describing {
     static func toleration(_ toleration: CoreV1.Toleration) -> String {
         var text = toleration.key
         if !toleration.value.isEmpty { text += "=" + toleration.value }
-        if !toleration.effect.isEmpty { text += ":" + toleration.effect }
-        if toleration.`operator` == "Exists" {
+        if !toleration.effect.isEmpty { text += ":" + toleration.effect.rawValue }
+        if toleration.`operator` == .exists {
             text +=
                 toleration.key.isEmpty && toleration.value.isEmpty && toleration.effect.isEmpty
                 ? "op=Exists" : " op=Exists"

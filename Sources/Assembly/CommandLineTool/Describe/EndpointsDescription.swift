@@ -11,7 +11,7 @@ extension Description {
         for subset in endpoints.subsets {
             self.line(1, "Addresses:", Describing.list(subset.addresses.map(\.ip)))
             self.line(1, "NotReadyAddresses:", Describing.list(subset.notReadyAddresses.map(\.ip)))
-            let rows = subset.ports.map { [Describing.orUnset($0.name), "\($0.port)", $0.protocol] }
+            let rows = subset.ports.map { [Describing.orUnset($0.name), "\($0.port)", $0.protocol.rawValue] }
             if !rows.isEmpty { self.table("Ports:", header: Self.portHeader, rows: rows, level: 1) }
             self.line()
         }
@@ -19,8 +19,10 @@ extension Description {
 
     mutating func write(_ slice: DiscoveryV1.EndpointSlice) {
         self.head(slice.metadata)
-        self.line(0, "AddressType:", slice.addressType)
-        let rows = slice.ports.map { [Describing.orUnset($0.name), Describing.orUnset($0.port), $0.protocol ?? ""] }
+        self.line(0, "AddressType:", slice.addressType.rawValue)
+        let rows = slice.ports.map {
+            [Describing.orUnset($0.name), Describing.orUnset($0.port), $0.protocol?.rawValue ?? ""]
+        }
         if rows.isEmpty {
             self.line(0, "Ports: <unset>")
         } else {

@@ -18,7 +18,7 @@ struct JobDescription {
         if let owner = Describing.owner(metadata) { out.line(0, "Controlled By:", owner) }
         if let count = spec.parallelism { out.line(0, "Parallelism:", String(count)) }
         out.line(0, "Completions:", Describing.orUnset(spec.completions))
-        if let mode = spec.completionMode { out.line(0, "Completion Mode:", mode) }
+        if let mode = spec.completionMode { out.line(0, "Completion Mode:", mode.rawValue) }
         if let isSuspended = spec.suspend { out.line(0, "Suspend:", String(isSuspended)) }
         if let limit = spec.backoffLimit { out.line(0, "Backoff Limit:", String(limit)) }
         if let seconds = spec.ttlSecondsAfterFinished { out.line(0, "TTL Seconds After Finished:", String(seconds)) }
@@ -33,7 +33,7 @@ struct JobDescription {
         let ready = status.ready.map { " (\($0) Ready)" } ?? ""
         let ended = "\(status.succeeded) Succeeded / \(status.failed) Failed"
         out.line(0, "Pods Statuses:", "\(status.active) Active\(ready) / \(ended)")
-        if spec.completionMode == "Indexed" {
+        if spec.completionMode == .indexed {
             out.line(0, "Completed Indexes:", Self.shortened(status.completedIndexes))
         }
         out.template(spec.template)

@@ -9,11 +9,11 @@ struct NamespaceDescription {
     func text() -> String {
         var out = Description()
         out.head(self.namespace.metadata)
-        out.line(0, "Status:", self.namespace.status.phase)
+        out.line(0, "Status:", self.namespace.status.phase.rawValue)
         if !self.namespace.status.conditions.isEmpty {
             let rows = self.namespace.status.conditions.map { condition in
                 let time = Describing.date(condition.lastTransitionTime)
-                return [condition.type, condition.status, time, condition.reason, condition.message]
+                return [condition.type.rawValue, condition.status.rawValue, time, condition.reason, condition.message]
             }
             out.line(0, "Conditions:")
             let rules = ["----", "------", "------------------", "------", "-------"]
@@ -33,7 +33,7 @@ struct NamespaceDescription {
         for quota in self.quotas.sorted(by: { $0.metadata.name < $1.metadata.name }) {
             out.line(1, "Name:", quota.metadata.name)
             if !quota.spec.scopes.isEmpty {
-                let scopes = quota.spec.scopes.sorted()
+                let scopes = quota.spec.scopes.map(\.rawValue).sorted()
                 out.line(1, "Scopes:", scopes.joined(separator: ", "))
                 for scope in scopes {
                     if let meaning = Self.scopes[scope] { out.line(1, "* \(meaning)") }
@@ -62,7 +62,7 @@ struct NamespaceDescription {
         let rows = items.flatMap { item -> [[String]] in
             let limits = [item.min, item.max, item.defaultRequest, item.`default`, item.maxLimitRequestRatio]
             return Set(limits.flatMap(\.keys)).sorted().map { name in
-                [indent + item.type, name] + limits.map { $0[name]?.string ?? "-" }
+                [indent + item.type.rawValue, name] + limits.map { $0[name]?.string ?? "-" }
             }
         }
         out.rows(header, [rules] + rows, level: 0, underlined: false)
@@ -91,7 +91,7 @@ extension Description {
     mutating func write(_ quota: CoreV1.ResourceQuota) {
         self.line(0, "Name:", quota.metadata.name)
         self.line(0, "Namespace:", quota.metadata.namespace)
-        let scopes = quota.spec.scopes.sorted()
+        let scopes = quota.spec.scopes.map(\.rawValue).sorted()
         if !scopes.isEmpty { self.line(0, "Scopes:", scopes.joined(separator: ", ")) }
         for meaning in scopes.compactMap({ NamespaceDescription.scopes[$0] }) { self.line(0, " * \(meaning)") }
         self.rows(["Resource", "Used", "Hard"], NamespaceDescription.usage(of: quota), level: 0)

@@ -19,11 +19,11 @@ extension Description {
         let note = selector == "<none>" ? " (Allowing the specific traffic to all pods in this namespace)" : ""
         self.line(1, "PodSelector:     \(selector)\(note)")
         self.rules(
-            spec.policyTypes.contains("Ingress") ? spec.ingress.map { ($0.ports, $0.from) } : nil,
+            spec.policyTypes.contains(.ingress) ? spec.ingress.map { ($0.ports, $0.from) } : nil,
             isIngress: true
         )
-        self.rules(spec.policyTypes.contains("Egress") ? spec.egress.map { ($0.ports, $0.to) } : nil, isIngress: false)
-        self.line(1, "Policy Types: \(spec.policyTypes.joined(separator: ", "))")
+        self.rules(spec.policyTypes.contains(.egress) ? spec.egress.map { ($0.ports, $0.to) } : nil, isIngress: false)
+        self.line(1, "Policy Types: \(spec.policyTypes.map(\.rawValue).joined(separator: ", "))")
     }
 
     /// - Parameter rules: nil where the policy is not about this direction.
@@ -38,7 +38,7 @@ extension Description {
             for port in rule.ports {
                 let first = port.port.map(Describing.text) ?? "<nil>"
                 let text = port.endPort.map { "To Port Range: \(first)-\($0)" } ?? "To Port: \(first)"
-                self.line(2, "\(text)/\(port.protocol ?? "TCP")")
+                self.line(2, "\(text)/\(port.protocol ?? .tcp)")
             }
             if rule.peers.isEmpty { self.line(2, "\(title) <any> (traffic not restricted by \(end))") }
             for peer in rule.peers {

@@ -28,7 +28,7 @@ struct NodeDescription {
         self.lease(&out)
         let conditions = self.node.status.conditions.map { condition in
             let times = [condition.lastHeartbeatTime, condition.lastTransitionTime].map(Describing.date)
-            let cells = [condition.type, condition.status] + times + [condition.reason]
+            let cells = [condition.type.rawValue, condition.status.rawValue] + times + [condition.reason]
             return cells.map { $0 + " " } + [condition.message]
         }
         let header = ["Type", "Status", "LastHeartbeatTime", "LastTransitionTime", "Reason", "Message"]

@@ -16,14 +16,14 @@ struct PersistentVolumeClaimDescription {
         out.line(0, "Name:", metadata.name)
         out.line(0, "Namespace:", metadata.namespace)
         out.line(0, "StorageClass:", Describing.storageClass(of: self.claim))
-        out.line(0, "Status:", Describing.phase(status.phase, metadata: metadata, now: self.now))
+        out.line(0, "Status:", Describing.phase(status.phase.rawValue, metadata: metadata, now: self.now))
         out.line(0, "Volume:", spec.volumeName)
         out.pairs("Labels:", metadata.labels)
         out.annotations(metadata.annotations)
         out.line(0, "Finalizers:", "[\(metadata.finalizers.joined(separator: " "))]")
         out.line(0, "Capacity:", isBound ? status.capacity["storage"]?.string ?? "0" : "")
         out.line(0, "Access Modes:", isBound ? Describing.accessModes(status.accessModes) : "")
-        if let mode = spec.volumeMode { out.line(0, "VolumeMode:", mode) }
+        if let mode = spec.volumeMode { out.line(0, "VolumeMode:", mode.rawValue) }
         if let source = spec.dataSource {
             out.line(0, "DataSource:")
             if let group = source.apiGroup { out.line(1, "APIGroup:", group) }

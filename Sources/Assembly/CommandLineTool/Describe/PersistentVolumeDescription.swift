@@ -12,11 +12,11 @@ struct PersistentVolumeDescription {
         out.head(metadata)
         out.line(0, "Finalizers:", "[\(metadata.finalizers.joined(separator: " "))]")
         out.line(0, "StorageClass:", spec.storageClassName)
-        out.line(0, "Status:", Describing.phase(self.volume.status.phase, metadata: metadata, now: self.now))
+        out.line(0, "Status:", Describing.phase(self.volume.status.phase.rawValue, metadata: metadata, now: self.now))
         out.line(0, "Claim:", spec.claimRef.map { "\($0.namespace)/\($0.name)" } ?? "")
-        out.line(0, "Reclaim Policy:", spec.persistentVolumeReclaimPolicy)
+        out.line(0, "Reclaim Policy:", spec.persistentVolumeReclaimPolicy.rawValue)
         out.line(0, "Access Modes:", Describing.accessModes(spec.accessModes))
-        if let mode = spec.volumeMode { out.line(0, "VolumeMode:", mode) }
+        if let mode = spec.volumeMode { out.line(0, "VolumeMode:", mode.rawValue) }
         out.line(0, "Capacity:", spec.capacity["storage"]?.string ?? "0")
         Self.affinity(spec.nodeAffinity, &out)
         out.line(0, "Message:", self.volume.status.message)
@@ -34,7 +34,7 @@ struct PersistentVolumeDescription {
         for (index, term) in required.nodeSelectorTerms.enumerated() {
             let rules = term.matchExpressions.map { rule in
                 let values = rule.values.isEmpty ? "" : " [\(rule.values.joined(separator: ", "))]"
-                return "\(rule.key) \(rule.`operator`.lowercased())\(values)"
+                return "\(rule.key) \(rule.`operator`.rawValue.lowercased())\(values)"
             }
             out.values("Term \(index):", rules, level: 2)
         }

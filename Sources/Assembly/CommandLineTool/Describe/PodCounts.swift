@@ -5,7 +5,11 @@ struct PodCounts: CustomStringConvertible {
     var pods: [CoreV1.Pod]
 
     var description: String {
-        [("Running", "Running"), ("Pending", "Waiting"), ("Succeeded", "Succeeded"), ("Failed", "Failed")]
+        let titles: [(CoreV1.PodPhase, String)] = [
+            (.running, "Running"), (.pending, "Waiting"), (.succeeded, "Succeeded"), (.failed, "Failed"),
+        ]
+        return
+            titles
             .map { phase, title in "\(self.pods.count { $0.status.phase == phase }) \(title)" }
             .joined(separator: " / ")
     }

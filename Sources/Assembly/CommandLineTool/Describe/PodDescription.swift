@@ -20,7 +20,7 @@ struct PodDescription {
         }
         self.conditions(&out)
         VolumeDescription.write(self.pod.spec.volumes, &out)
-        out.line(0, "QoS Class:", self.pod.status.qosClass)
+        out.line(0, "QoS Class:", self.pod.status.qosClass.rawValue)
         out.pairs("Node-Selectors:", self.pod.spec.nodeSelector)
         out.values("Tolerations:", self.pod.spec.tolerations.map(Describing.toleration).sorted())
         out.spreading(self.pod.spec.topologySpreadConstraints)
@@ -51,12 +51,12 @@ struct PodDescription {
                 out.line(0, "Termination Grace Period:", "\(grace)s")
             }
         } else {
-            out.line(0, "Status:", self.pod.status.phase)
+            out.line(0, "Status:", self.pod.status.phase.rawValue)
         }
         if !self.pod.status.reason.isEmpty { out.line(0, "Reason:", self.pod.status.reason) }
         if !self.pod.status.message.isEmpty { out.line(0, "Message:", self.pod.status.message) }
         if let profile = self.pod.spec.securityContext?.seccompProfile {
-            out.line(0, "SeccompProfile:", profile.type)
+            out.line(0, "SeccompProfile:", profile.type.rawValue)
             if let path = profile.localhostProfile { out.line(0, "LocalhostProfile:", path) }
         }
         out.line(0, "IP:", self.pod.status.podIP)
@@ -80,7 +80,7 @@ struct PodDescription {
 
     private func conditions(_ out: inout Description) {
         let gates = self.pod.spec.readinessGates.map(\.conditionType).map { type in
-            ["\(type) ", "\(self.pod.status.conditions.first { $0.type == type }?.status ?? "<none>") "]
+            ["\(type) ", "\(self.pod.status.conditions.first { $0.type == type }?.status.rawValue ?? "<none>") "]
         }
         if !gates.isEmpty { out.table("Readiness Gates:", header: ["Type", "Status"], rows: gates, underlined: false) }
         guard !self.pod.status.conditions.isEmpty else { return }

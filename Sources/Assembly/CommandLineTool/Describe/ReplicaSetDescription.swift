@@ -16,7 +16,7 @@ struct ReplicaSetDescription {
         self.selector = Describing.selector(set.spec.selector)
         self.replicas = (set.status.replicas, set.spec.replicas ?? 1)
         self.template = set.spec.template
-        self.conditions = set.status.conditions.map { [$0.type + " ", $0.status, $0.reason] }
+        self.conditions = set.status.conditions.map { [$0.type.rawValue + " ", $0.status.rawValue, $0.reason] }
         self.pods = pods
     }
 
@@ -26,7 +26,7 @@ struct ReplicaSetDescription {
         self.selector = Describing.list(labels)
         self.replicas = (controller.status.replicas, controller.spec.replicas ?? 1)
         self.template = controller.spec.template ?? CoreV1.PodTemplateSpec()
-        self.conditions = controller.status.conditions.map { [$0.type + " ", $0.status, $0.reason] }
+        self.conditions = controller.status.conditions.map { [$0.type.rawValue + " ", $0.status.rawValue, $0.reason] }
         self.pods = pods
     }
 

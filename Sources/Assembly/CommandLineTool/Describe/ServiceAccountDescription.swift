@@ -12,7 +12,7 @@ struct ServiceAccountDescription {
         var out = Description()
         let metadata = self.account.metadata
         let tokens = (self.secrets ?? []).filter { secret in
-            secret.type == "\(Self.account)-token"
+            secret.type == .serviceAccountToken
                 && secret.metadata.annotations["\(Self.account).name"] == metadata.name
                 && secret.metadata.annotations["\(Self.account).uid"] == metadata.uid
         }

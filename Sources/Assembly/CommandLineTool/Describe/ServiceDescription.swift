@@ -14,9 +14,9 @@ struct ServiceDescription {
             "Selector:",
             Describing.list(spec.selector.sorted { $0.key < $1.key }.map { "\($0.key)=\($0.value)" })
         )
-        out.line(0, "Type:", spec.type)
-        if let policy = spec.ipFamilyPolicy { out.line(0, "IP Family Policy:", policy) }
-        out.line(0, "IP Families:", Describing.list(spec.ipFamilies))
+        out.line(0, "Type:", spec.type.rawValue)
+        if let policy = spec.ipFamilyPolicy { out.line(0, "IP Family Policy:", policy.rawValue) }
+        out.line(0, "IP Families:", Describing.list(spec.ipFamilies.map(\.rawValue)))
         out.line(0, "IP:", spec.clusterIP)
         out.line(0, "IPs:", Describing.list(spec.clusterIPs))
         if !spec.externalIPs.isEmpty { out.line(0, "External IPs:", Describing.list(spec.externalIPs)) }
@@ -33,9 +33,11 @@ struct ServiceDescription {
             if port.nodePort > 0 { out.line(0, "NodePort:", name, "\(port.nodePort)/\(port.`protocol`)") }
             out.line(0, "Endpoints:", Describing.endpoints(self.slices, port: port.name))
         }
-        out.line(0, "Session Affinity:", spec.sessionAffinity)
-        if !spec.externalTrafficPolicy.isEmpty { out.line(0, "External Traffic Policy:", spec.externalTrafficPolicy) }
-        if let policy = spec.internalTrafficPolicy { out.line(0, "Internal Traffic Policy:", policy) }
+        out.line(0, "Session Affinity:", spec.sessionAffinity.rawValue)
+        if !spec.externalTrafficPolicy.isEmpty {
+            out.line(0, "External Traffic Policy:", spec.externalTrafficPolicy.rawValue)
+        }
+        if let policy = spec.internalTrafficPolicy { out.line(0, "Internal Traffic Policy:", policy.rawValue) }
         if spec.healthCheckNodePort != 0 { out.line(0, "HealthCheck NodePort:", String(spec.healthCheckNodePort)) }
         if !spec.loadBalancerSourceRanges.isEmpty {
             out.line(0, "LoadBalancer Source Ranges:", Describing.list(spec.loadBalancerSourceRanges))

@@ -15,7 +15,7 @@ struct StatefulSetDescription {
         out.pairs("Labels:", metadata.labels)
         out.annotations(metadata.annotations)
         out.line(0, "Replicas:", "\(spec.replicas ?? 1) desired | \(self.set.status.replicas) total")
-        out.line(0, "Update Strategy:", spec.updateStrategy.type)
+        out.line(0, "Update Strategy:", spec.updateStrategy.type.rawValue)
         if let rolling = spec.updateStrategy.rollingUpdate, let partition = rolling.partition {
             out.line(1, "Partition:", String(partition))
             if let most = rolling.maxUnavailable { out.line(1, "MaxUnavailable:", Describing.text(most)) }
@@ -37,7 +37,7 @@ struct StatefulSetDescription {
             out.pairs("Labels:", claim.metadata.labels, level: 1)
             out.pairs("Annotations:", claim.metadata.annotations, level: 1)
             out.line(1, "Capacity:", claim.spec.resources.requests["storage"]?.string ?? "<default>")
-            out.line(1, "Access Modes:", "[\(claim.spec.accessModes.joined(separator: " "))]")
+            out.line(1, "Access Modes:", "[\(claim.spec.accessModes.map(\.rawValue).joined(separator: " "))]")
         }
     }
 }

@@ -42,7 +42,7 @@ enum VolumeDescription {
     }
 
     private static func write(_ path: CoreV1.HostPathVolumeSource, _ out: inout Description) {
-        let fields = [("Path:", path.path), ("HostPathType:", path.type ?? "<none>")]
+        let fields = [("Path:", path.path), ("HostPathType:", path.type?.rawValue ?? "<none>")]
         Self.write("HostPath (bare host directory volume)", fields: fields, into: &out)
     }
 
@@ -61,7 +61,7 @@ enum VolumeDescription {
 
     private static func write(_ source: CoreV1.VolumeSource, _ out: inout Description) {
         if let empty = source.emptyDir {
-            let fields = [("Medium:", empty.medium), ("SizeLimit:", empty.sizeLimit?.string ?? "<unset>")]
+            let fields = [("Medium:", empty.medium.rawValue), ("SizeLimit:", empty.sizeLimit?.string ?? "<unset>")]
             Self.write("EmptyDir (a temporary directory that shares a pod's lifetime)", fields: fields, into: &out)
         } else if let path = source.hostPath {
             Self.write(path, &out)
@@ -84,7 +84,7 @@ enum VolumeDescription {
             Self.write(Self.csi, fields: fields, into: &out)
             Self.attributes(csi.volumeAttributes, &out)
         } else if let image = source.image {
-            let fields = [("Reference:", image.reference), ("PullPolicy:", image.pullPolicy)]
+            let fields = [("Reference:", image.reference), ("PullPolicy:", image.pullPolicy.rawValue)]
             Self.write("Image (a container image or OCI artifact)", fields: fields, into: &out)
         } else if let projected = source.projected {
             Self.projected(projected, &out)

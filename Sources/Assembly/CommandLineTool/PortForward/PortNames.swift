@@ -72,7 +72,7 @@ struct PortNames {
         let ports =
             self.service.map { $0.spec.ports.map { (Int($0.port), $0.`protocol`) } }
             ?? self.pod.spec.containers.flatMap { $0.ports.map { (Int($0.containerPort), $0.`protocol`) } }
-        let streams = Set(ports.filter { $0.1 != "UDP" && $0.1 != "SCTP" }.map(\.0))
-        return Set(ports.filter { $0.1 == "UDP" }.map(\.0)).subtracting(streams)
+        let streams = Set(ports.filter { $0.1 != .udp && $0.1 != .sctp }.map(\.0))
+        return Set(ports.filter { $0.1 == .udp }.map(\.0)).subtracting(streams)
     }
 }

@@ -52,7 +52,7 @@ struct PodAttachment {
     }
 
     private func tellHowToReturn(_ container: PodContainer, isRaw: Bool, _ terminal: any OutputStreams) {
-        guard !self.quiet, self.stdin, isRaw, self.pod.spec.restartPolicy == "Always" else { return }
+        guard !self.quiet, self.stdin, isRaw, self.pod.spec.restartPolicy == .always else { return }
         let command = "mctl attach \(self.pod.metadata.name) -c \(container.name) -i -t"
         terminal.write(
             container.isEphemeral

@@ -16,7 +16,7 @@ struct PodExecution: Sendable {
         session: Session
     ) throws {
         let phase = pod.status.phase
-        guard phase != "Succeeded", phase != "Failed" else {
+        guard phase != .succeeded, phase != .failed else {
             throw CommandError("cannot exec into a container in a completed pod; current phase is \(phase)")
         }
         self.pod = pod

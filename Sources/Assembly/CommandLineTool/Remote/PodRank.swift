@@ -14,7 +14,7 @@ struct PodRank: Comparable {
     private var parts: [Int64]
 
     init(_ pod: CoreV1.Pod, for purpose: Purpose) {
-        let ready = pod.status.conditions.first { $0.type == "Ready" && $0.status == "True" }
+        let ready = pod.status.conditions.first { $0.type == .ready && $0.status == .true }
         let restarts = pod.status.containerStatuses.map { Int64($0.restartCount) }.max() ?? 0
         self.parts = [
             pod.spec.nodeName.isEmpty ? 0 : 1,
@@ -32,11 +32,11 @@ struct PodRank: Comparable {
     static func < (left: PodRank, right: PodRank) -> Bool { left.parts.lexicographicallyPrecedes(right.parts) }
 
     /// Ranks a phase. Terminated pods rank like running ones for logs, and like pending ones otherwise.
-    private static func phase(_ phase: String, for purpose: Purpose) -> Int64 {
+    private static func phase(_ phase: CoreV1.PodPhase, for purpose: Purpose) -> Int64 {
         switch phase {
-        case "Running": 2
-        case "Unknown": 1
-        case "Pending": 0
+        case .running: 2
+        case .unknown: 1
+        case .pending: 0
         default: purpose == .logs ? 2 : 0
         }
     }

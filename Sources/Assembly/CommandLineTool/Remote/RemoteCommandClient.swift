@@ -107,8 +107,8 @@ struct RemoteCommandClient: Sendable {
 extension RemoteCommandClient {
     /// The exit status of a remote command, as sent by the server: a `Status` in JSON.
     private enum RemoteStatus {
-        private static let nonZeroExitCode = "NonZeroExitCode"
-        private static let exitCodeCause = "ExitCode"
+        private static let nonZeroExitCode: MetaV1.StatusReason = "NonZeroExitCode"
+        private static let exitCodeCause: MetaV1.CauseType = "ExitCode"
 
         /// Throws `CommandError` in kubectl's wording unless the status is a success. An empty status counts as
         /// success.

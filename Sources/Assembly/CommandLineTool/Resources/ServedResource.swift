@@ -66,7 +66,7 @@ extension ServedResource {
             singular: found.singularResource,
             shortNames: found.shortNames,
             categories: found.categories,
-            isNamespaced: found.scope == "Namespaced"
+            isNamespaced: found.scope == .namespaced
         )
     }
 }

@@ -34,9 +34,9 @@ extension MetaV1.LabelSelector {
         let expressions = self.matchExpressions.map { expression in
             let values = expression.values.joined(separator: ",")
             switch expression.`operator` {
-            case "In": return "\(expression.key) in (\(values))"
-            case "NotIn": return "\(expression.key) notin (\(values))"
-            case "Exists": return expression.key
+            case .in: return "\(expression.key) in (\(values))"
+            case .notIn: return "\(expression.key) notin (\(values))"
+            case .exists: return expression.key
             default: return "!\(expression.key)"
             }
         }

@@ -38,7 +38,7 @@ struct RolloutStatus: Hashable, Sendable {
             self.init("Waiting for deployment spec update to be observed...")
             return
         }
-        if status.conditions.first(where: { $0.type == "Progressing" })?.reason == "ProgressDeadlineExceeded" {
+        if status.conditions.first(where: { $0.type == .progressing })?.reason == "ProgressDeadlineExceeded" {
             throw CommandError("deployment \"\(name)\" exceeded its progress deadline")
         }
         let wanted = deployment.spec.replicas ?? 1
@@ -103,8 +103,8 @@ struct RolloutStatus: Hashable, Sendable {
         }
     }
 
-    private static func check(_ strategy: String) throws(CommandError) {
-        guard strategy == "RollingUpdate" else {
+    private static func check(_ strategy: AppsV1.UpdateStrategyType) throws(CommandError) {
+        guard strategy == .rollingUpdate else {
             throw CommandError("rollout status is only available for RollingUpdate strategy type")
         }
     }

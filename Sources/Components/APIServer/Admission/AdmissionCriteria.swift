@@ -32,7 +32,7 @@ extension AdmissionCriteria {
             fitsWithoutRules: fitsWithoutRules,
             namespaceSelector: resources.namespaceSelector,
             objectSelector: resources.objectSelector,
-            matchesEquivalents: resources.matchPolicy != "Exact"
+            matchesEquivalents: resources.matchPolicy != .exact
         )
     }
 }

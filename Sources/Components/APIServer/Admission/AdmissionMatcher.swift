@@ -53,13 +53,14 @@ struct AdmissionMatcher: Sendable {
     ) -> Bool {
         func has(_ values: [String], _ value: String) -> Bool { values.contains("*") || values.contains(value) }
         let rule = named.rule
-        guard has(rule.operations, attributes.operation.rawValue), has(rule.rule.apiGroups, definition.group),
+        guard rule.operations.contains(where: { $0 == .all || $0.rawValue == attributes.operation.rawValue }),
+            has(rule.rule.apiGroups, definition.group),
             has(rule.rule.apiVersions, definition.version)
         else { return false }
         let isNamespaced = definition.isNamespaced
-        switch rule.rule.scope ?? "*" {
-        case "Namespaced" where !isNamespaced: return false
-        case "Cluster" where isNamespaced: return false
+        switch rule.rule.scope ?? .all {
+        case .namespaced where !isNamespaced: return false
+        case .cluster where isNamespaced: return false
         default: break
         }
         let subresource = attributes.subresource

@@ -36,7 +36,7 @@ enum AdmissionRequestMaker {
             $0.requestSubResource = attributes.subresource
             $0.name = name
             $0.namespace = definition.kind == "Namespace" && definition.group.isEmpty ? name : namespace
-            $0.operation = attributes.operation.rawValue
+            $0.operation = .init(rawValue: attributes.operation.rawValue)
             $0.userInfo = Self.info(attributes.user)
             $0.dryRun = attributes.isDryRun
             if let options = Self.options(attributes) { $0.options.raw = MessageJSONEncoder.encode(options) }

@@ -8,19 +8,19 @@ struct InitialStatus: AdmissionStep {
         switch attributes.object.schema {
         case CoreV1.Namespace.schema:
             attributes.edit(CoreV1.Namespace.self) {
-                $0.status.phase = "Active"
-                if !$0.spec.finalizers.contains("kubernetes") { $0.spec.finalizers.append("kubernetes") }
+                $0.status.phase = .active
+                if !$0.spec.finalizers.contains(.kubernetes) { $0.spec.finalizers.append(.kubernetes) }
             }
         case CoreV1.Pod.schema:
             attributes.edit(CoreV1.Pod.self) {
-                $0.status.phase = "Pending"
-                $0.status.qosClass = QualityOfService.of($0.spec).rawValue
+                $0.status.phase = .pending
+                $0.status.qosClass = CoreV1.PodQOSClass.of($0.spec)
                 if !$0.spec.schedulingGates.isEmpty { Self.noteGates(&$0) }
             }
         case CoreV1.PersistentVolume.schema:
-            attributes.edit(CoreV1.PersistentVolume.self) { $0.status.phase = "Pending" }
+            attributes.edit(CoreV1.PersistentVolume.self) { $0.status.phase = .pending }
         case CoreV1.PersistentVolumeClaim.schema:
-            attributes.edit(CoreV1.PersistentVolumeClaim.self) { $0.status.phase = "Pending" }
+            attributes.edit(CoreV1.PersistentVolumeClaim.self) { $0.status.phase = .pending }
         case APIRegistrationV1.APIService.schema:
             attributes.edit(APIRegistrationV1.APIService.self) {
                 guard $0.spec.service == nil else { return }
@@ -35,8 +35,8 @@ struct InitialStatus: AdmissionStep {
         let created = pod.metadata.creationTimestamp
         pod.status.conditions.append(
             CoreV1.PodCondition {
-                $0.type = "PodScheduled"
-                $0.status = "False"
+                $0.type = .podScheduled
+                $0.status = .false
                 $0.reason = "SchedulingGated"
                 $0.message = "Scheduling is blocked due to non-empty scheduling gates"
                 $0.lastTransitionTime = created

@@ -26,7 +26,7 @@ struct NamespaceLifecycle: AdmissionStep {
         )
         error.status.details?.causes = [
             MetaV1.StatusCause {
-                $0.reason = "NamespaceTerminating"
+                $0.reason = .namespaceTerminating
                 $0.message = "namespace \(name) is being terminated"
                 $0.field = "metadata.namespace"
             }

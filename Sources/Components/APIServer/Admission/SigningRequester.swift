@@ -4,7 +4,7 @@ internal import Wire
 
 /// Records on a CSR who requested it and when it was decided, ignoring the values that clients send.
 struct SigningRequester: AdmissionStep {
-    private static let decisions: Set<String> = ["Approved", "Denied"]
+    private static let decisions: [CertificatesV1.RequestConditionType] = [.approved, .denied]
 
     let clock: any WallClock
 

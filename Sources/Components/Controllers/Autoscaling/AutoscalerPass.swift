@@ -28,7 +28,7 @@ struct AutoscalerPass: Sendable {
         var pass = self
         (pass.scale, pass.resource, pass.status.currentReplicas) = (scale, resource, scale.spec.replicas)
         pass.set(
-            "AbleToScale",
+            .ableToScale,
             to: true,
             reason: "SucceededGetScale",
             "the HPA controller was able to get the target's current scale"
@@ -45,7 +45,7 @@ struct AutoscalerPass: Sendable {
         if self.current == 0, least > 0 {
             pass.status.desiredReplicas = 0
             pass.set(
-                "ScalingActive",
+                .scalingActive,
                 to: false,
                 reason: "ScalingDisabled",
                 "scaling is disabled since the replica count of the target is zero"
@@ -81,7 +81,7 @@ struct AutoscalerPass: Sendable {
         let largest = proposals.max { $0.replicas < $1.replicas }
         if let first = failures.first, largest?.replicas ?? -1 < self.current {
             self.set(
-                "ScalingActive",
+                .scalingActive,
                 to: false,
                 reason: first.query.failureReason,
                 "the HPA was unable to compute the replica count: \(first.cause)"
@@ -95,7 +95,7 @@ struct AutoscalerPass: Sendable {
         }
         guard let largest else { return nil }
         self.set(
-            "ScalingActive",
+            .scalingActive,
             to: true,
             reason: "ValidMetricFound",
             "the HPA was able to successfully calculate a replica count from \(largest.name)"
@@ -106,8 +106,8 @@ struct AutoscalerPass: Sendable {
     /// Applies a proposal after stabilization and limits, and sets the conditions that explain it.
     mutating func follow(_ outcome: ScaleHistory.Outcome, of proposal: MetricQuery.Proposal) {
         let limit = outcome.limit ?? .withinRange
-        self.set("AbleToScale", to: true, reason: outcome.stabilization.reason, outcome.stabilization.message)
-        self.set("ScalingLimited", to: outcome.limit != nil, reason: limit.reason, limit.message)
+        self.set(.ableToScale, to: true, reason: outcome.stabilization.reason, outcome.stabilization.message)
+        self.set(.scalingLimited, to: outcome.limit != nil, reason: limit.reason, limit.message)
         guard outcome.replicas != self.current else {
             self.status.desiredReplicas = Int32(outcome.replicas)
             return
@@ -122,7 +122,7 @@ struct AutoscalerPass: Sendable {
         var pass = self
         pass.warn("FailedGetScale", cause)
         pass.set(
-            "AbleToScale",
+            .ableToScale,
             to: false,
             reason: "FailedGetScale",
             "the HPA controller was unable to get the target's current scale: \(cause)"
@@ -139,7 +139,7 @@ struct AutoscalerPass: Sendable {
             text.isEmpty ? "selector is required" : invalid
         )
         pass.set(
-            "ScalingActive",
+            .scalingActive,
             to: false,
             reason: "InvalidSelector",
             text.isEmpty ? "the HPA target's scale is missing a selector" : invalid
@@ -152,7 +152,7 @@ struct AutoscalerPass: Sendable {
         let text = "pods by selector \(selector.description) are controlled by multiple HPAs: [\(names)]"
         var pass = self
         for reason in ["AmbiguousSelector", "FailedComputeMetricsReplicas"] { pass.warn(reason, text) }
-        pass.set("ScalingActive", to: false, reason: "AmbiguousSelector", text)
+        pass.set(.scalingActive, to: false, reason: "AmbiguousSelector", text)
         return pass.reconciliation { _ in }
     }
 
@@ -199,14 +199,14 @@ struct AutoscalerPass: Sendable {
         var pass = self
         if let failure {
             pass.set(
-                "AbleToScale",
+                .ableToScale,
                 to: false,
                 reason: "FailedUpdateScale",
                 "the HPA controller was unable to update the target scale: \(failure)"
             )
         } else {
             pass.set(
-                "AbleToScale",
+                .ableToScale,
                 to: true,
                 reason: "SucceededRescale",
                 "the HPA controller was able to update the target scale to \(replicas)"
@@ -220,8 +220,13 @@ struct AutoscalerPass: Sendable {
         self.events.append(EventNote(object: self.autoscaler, type: .warning, reason: reason, message: message))
     }
 
-    private mutating func set(_ type: String, to isTrue: Bool, reason: String, _ message: String) {
-        let status = isTrue ? "True" : "False"
+    private mutating func set(
+        _ type: AutoscalingV2.HorizontalPodAutoscalerConditionType,
+        to isTrue: Bool,
+        reason: String,
+        _ message: String
+    ) {
+        let status: MetaV1.ConditionStatus = isTrue ? .true : .false
         let before = self.autoscaler.status.conditions.first { $0.type == type && $0.status == status }
         let condition = AutoscalingV2.HorizontalPodAutoscalerCondition {
             ($0.type, $0.status, $0.reason, $0.message) = (type, status, reason, message)

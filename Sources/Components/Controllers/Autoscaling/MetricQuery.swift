@@ -34,7 +34,7 @@ struct MetricQuery: Sendable {
         }
         let resource = self.metric.resource.map { "\($0.name) resource" }
         let container = self.metric.containerResource.map { "\($0.container) container" }
-        return "failed to get \(resource ?? container ?? self.metric.type.lowercased()) metric value"
+        return "failed to get \(resource ?? container ?? self.metric.type.rawValue.lowercased()) metric value"
     }
 
     var request: APIRequest {
@@ -78,12 +78,12 @@ struct MetricQuery: Sendable {
     func proposal(from answer: Inquiry.Answer, by calculator: ReplicaCalculator, running: Int) throws -> Proposal {
         var status = AutoscalingV2.MetricStatus { $0.type = self.metric.type }
         if let source = self.metric.resource {
-            let found = try self.resource(source.name, target: source.target, from: answer, by: calculator)
+            let found = try self.resource(source.name.rawValue, target: source.target, from: answer, by: calculator)
             status.resource = .init { ($0.name, $0.current) = (source.name, found.current) }
             return Proposal(replicas: found.replicas, name: "\(source.name) resource\(found.suffix)", status: status)
         }
         if let source = self.metric.containerResource {
-            let found = try self.resource(source.name, target: source.target, from: answer, by: calculator)
+            let found = try self.resource(source.name.rawValue, target: source.target, from: answer, by: calculator)
             status.containerResource = .init {
                 ($0.name, $0.container, $0.current) = (source.name, source.container, found.current)
             }

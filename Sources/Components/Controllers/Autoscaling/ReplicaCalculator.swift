@@ -42,9 +42,9 @@ struct ReplicaCalculator: Sendable {
     ) throws(Failure) -> (replicas: Int, average: Double, usage: Double) {
         guard !self.pods.isEmpty else { throw Failure("no pods returned by selector while calculating replica count") }
         var (values, unready, missing): ([String: Double], [String], [String]) = ([:], [], [])
-        for pod in self.pods where !pod.metadata.isDeleting && pod.status.phase != "Failed" {
+        for pod in self.pods where !pod.metadata.isDeleting && pod.status.phase != .failed {
             let (name, sample) = (pod.metadata.name, samples[pod.metadata.name])
-            if pod.status.phase == "Pending" || sample?.since.map({ self.isStarting(pod, measuredSince: $0) }) == true {
+            if pod.status.phase == .pending || sample?.since.map({ self.isStarting(pod, measuredSince: $0) }) == true {
                 unready.append(name)
             } else if let sample {
                 values[name] = sample.value
@@ -86,7 +86,7 @@ struct ReplicaCalculator: Sendable {
                 "unable to calculate ready pods: no pods returned by selector while calculating replica count"
             )
         }
-        let ready = self.pods.count { $0.status.phase == "Running" && $0.isReady }
+        let ready = self.pods.count { $0.status.phase == .running && $0.isReady }
         return self.scaled(by: total / target, count: Double(ready))
     }
 
@@ -100,7 +100,7 @@ struct ReplicaCalculator: Sendable {
     func requests(of resource: String, container only: String?) throws(Failure) -> [String: Double] {
         var requests: [String: Double] = [:]
         for pod in self.pods {
-            let containers = pod.spec.containers + pod.spec.initContainers.filter { $0.restartPolicy == "Always" }
+            let containers = pod.spec.containers + pod.spec.initContainers.filter { $0.restartPolicy == .always }
             for container in containers where only ?? container.name == container.name {
                 guard let request = container.resources.requests[resource] else {
                     throw Failure(
@@ -121,9 +121,9 @@ struct ReplicaCalculator: Sendable {
 
     /// True if a pod's CPU usage reflects its startup rather than load.
     private func isStarting(_ pod: CoreV1.Pod, measuredSince since: Instant) -> Bool {
-        guard let ready = pod.condition("Ready"), let start = pod.status.startTime?.instant else { return true }
+        guard let ready = pod.condition(.ready), let start = pod.status.startTime?.instant else { return true }
         let transition = ready.lastTransitionTime.instant
-        if self.now - start < Self.initializationPeriod { return ready.status == "False" || since < transition }
-        return ready.status == "False" && transition - start < Self.readinessDelay
+        if self.now - start < Self.initializationPeriod { return ready.status == .false || since < transition }
+        return ready.status == .false && transition - start < Self.readinessDelay
     }
 }

@@ -79,15 +79,15 @@ struct ScaleHistory: Sendable {
     /// The farthest size that the policies of one direction (1 or -1) allow.
     private func reach(_ rules: AutoscalingV2.HPAScalingRules?, from current: Int, direction: Int, now: Instant) -> Int
     {
-        guard let rules, rules.selectPolicy != "Disabled" else { return current }
+        guard let rules, rules.selectPolicy != .disabled else { return current }
         let sizes = rules.policies.map { policy in
             let period = self.changes.filter { now - $0.at < .seconds(policy.periodSeconds) }
             let start = current - period.map(\.replicas).reduce(0, +)
-            guard policy.type == "Percent" else { return start + direction * Int(policy.value) }
+            guard policy.type == .percent else { return start + direction * Int(policy.value) }
             let size = Double(start) * (1 + Double(direction) * Double(policy.value) / 100)
             return Int(replicas: direction > 0 ? size.rounded(.up) : size)
         }
-        return ((direction > 0) == (rules.selectPolicy != "Min") ? sizes.max() : sizes.min()) ?? current
+        return ((direction > 0) == (rules.selectPolicy != .min) ? sizes.max() : sizes.min()) ?? current
     }
 }
 

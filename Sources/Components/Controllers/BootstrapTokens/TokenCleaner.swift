@@ -35,7 +35,7 @@ package struct TokenCleaner: Controller {
 extension CoreV1.Secret {
     /// The bootstrap token that this Secret holds, unless it is being deleted.
     package var bootstrapToken: BootstrapToken.Record? {
-        guard self.type == BootstrapToken.secretType, !self.metadata.isDeleting else { return nil }
+        guard self.type == .bootstrapToken, !self.metadata.isDeleting else { return nil }
         return BootstrapToken.Record(secretName: self.metadata.name, data: self.data)
     }
 }

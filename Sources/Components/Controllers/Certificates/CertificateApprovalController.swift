@@ -19,7 +19,7 @@ package struct CertificateApprovalController: Controller {
 
     /// The condition of an approved request whose Node has been seen. From then on the Node holds the name, and
     /// deleting the Node frees it.
-    private static let registered = "NodeRegistered"
+    private static let registered: CertificatesV1.RequestConditionType = "NodeRegistered"
 
     /// Valid requests for a kubelet's client certificate, by the name of the node.
     private static let byNode = ObjectIndex("kubeletClientNode") { message in
@@ -58,7 +58,7 @@ package struct CertificateApprovalController: Controller {
         }
         let releases = claims.filter { node != nil && !$0.status.certificate.isEmpty }.map { claim in
             var claim = claim
-            claim.add(Self.registered, reason: Self.registered, "The Node \(name) has registered.", now: now)
+            claim.add(Self.registered, reason: Self.registered.rawValue, "The Node \(name) has registered.", now: now)
             return Write.updateStatus(claim).tolerating(.notFound)
         }
         let pending = requests.filter { !$0.isApproved && !$0.isDenied && $0.status.certificate.isEmpty }
@@ -95,11 +95,11 @@ package struct CertificateApprovalController: Controller {
             let isEntitled =
                 isOwn || request.spec.groups.contains { $0 == "system:masters" || $0 == Self.rejoinGroup(ofNode: name) }
             if !isEntitled, let refusal = Self.refusal(of: name, hasNode: node != nil, claim: claim) {
-                request.add("Denied", reason: "NodeNameTaken", refusal, now: now)
+                request.add(.denied, reason: "NodeNameTaken", refusal, now: now)
             } else {
                 let message =
                     "Auto approving \(isOwn ? "self " : "")kubelet client certificate after SubjectAccessReview."
-                request.add("Approved", reason: "AutoApproved", message, now: now)
+                request.add(.approved, reason: "AutoApproved", message, now: now)
                 if !isOwn { claim = request }
             }
             writes.append(Write(.updateSubresource(request.underlying, "approval")).tolerating(.notFound))

@@ -33,7 +33,7 @@ package struct CertificateSigningController: Controller {
             if let fault = SignerRules.fault(asked, request.spec) {
                 // An invalid request for the legacy signer is ignored rather than marked as failed.
                 guard request.spec.signerName != SignerRules.legacy else { return Reconciliation() }
-                signed.add("Failed", reason: "SignerValidationFailure", fault, now: now)
+                signed.add(.failed, reason: "SignerValidationFailure", fault, now: now)
             } else {
                 let seconds = request.spec.expirationSeconds.map { max(600, Int64($0)) }
                 let certificate = try self.authority.sign(
@@ -45,7 +45,7 @@ package struct CertificateSigningController: Controller {
                 signed.status.certificate = Array(certificate.utf8)
             }
         } catch {
-            signed.add("Failed", reason: "SignerValidationFailure", "\(error)", now: now)
+            signed.add(.failed, reason: "SignerValidationFailure", "\(error)", now: now)
         }
         return Reconciliation([.updateStatus(signed).tolerating(.notFound)])
     }

@@ -43,13 +43,13 @@ package struct KubeletServingApprover: Controller {
         let name = SignerRules.nodeName(of: asked)
         guard request.isSent(byNode: name) else { return Reconciliation() }
         if let objection = self.objection(to: asked.dnsNames + asked.ipAddresses, of: name, in: world) {
-            request.add("Denied", reason: "NameTaken", "\(objection): give the node another name or address.", now: now)
+            request.add(.denied, reason: "NameTaken", "\(objection): give the node another name or address.", now: now)
         } else {
             guard let node = world.get(CoreV1.Node.self, ObjectKey(name: name)),
                 asked.dnsNames.allSatisfy({ $0 == name }),
                 Set(asked.ipAddresses).isSubset(of: node.status.addresses.map(\.address))
             else { return Reconciliation() }
-            request.add("Approved", reason: "AutoApproved", "Auto approving kubelet serving certificate.", now: now)
+            request.add(.approved, reason: "AutoApproved", "Auto approving kubelet serving certificate.", now: now)
         }
         return Reconciliation([Write(.updateSubresource(request.underlying, "approval")).tolerating(.notFound)])
     }

@@ -15,20 +15,20 @@ enum SignerRules {
     static func fault(_ request: CertificateRequest, _ spec: CertificatesV1.CertificateSigningRequestSpec) -> String? {
         switch spec.signerName {
         case Self.client:
-            return Self.uses(spec.usages, within: ["client auth"], required: ["client auth"])
+            return Self.uses(spec.usages, within: [.clientAuth], required: [.clientAuth])
         case Self.kubeletClient:
             if let fault = Self.nodeFault(request) { return fault }
             if !request.dnsNames.isEmpty { return "DNS subjectAltNames are not allowed" }
             if !request.ipAddresses.isEmpty { return "IP subjectAltNames are not allowed" }
             if request.hasOtherNames { return "URI subjectAltNames are not allowed" }
-            return Self.uses(spec.usages, within: ["client auth"], required: ["client auth"])
+            return Self.uses(spec.usages, within: [.clientAuth], required: [.clientAuth])
         case Self.kubeletServing:
             if let fault = Self.nodeFault(request) { return fault }
             if request.dnsNames.isEmpty, request.ipAddresses.isEmpty {
                 return "at least one DNS or IP subjectAltName is required"
             }
             if request.hasOtherNames { return "Email and URI subjectAltNames are not allowed" }
-            return Self.uses(spec.usages, within: ["server auth"], required: ["server auth"])
+            return Self.uses(spec.usages, within: [.serverAuth], required: [.serverAuth])
         case Self.legacy: return nil
         default: return "the signer is not known"
         }
@@ -45,19 +45,23 @@ enum SignerRules {
             ? nil : "subject common name does not begin with system:node:"
     }
 
-    private static func uses(_ usages: [String], within other: Set<String>, required: Set<String>) -> String? {
-        let allowed = other.union(["digital signature", "key encipherment"])
+    private static func uses(
+        _ usages: [CertificatesV1.KeyUsage],
+        within other: Set<CertificatesV1.KeyUsage>,
+        required: Set<CertificatesV1.KeyUsage>
+    ) -> String? {
+        let allowed = other.union([.digitalSignature, .keyEncipherment])
         guard Set(usages).isSubset(of: allowed), required.isSubset(of: usages) else {
-            return "usages did not match \(allowed.sorted())"
+            return "usages did not match \(allowed.map(\.rawValue).sorted())"
         }
         return nil
     }
 
     /// The uses that a certificate is limited to.
-    static func usages(_ usages: [String]) -> Set<CertificateProfile.Usage> {
+    static func usages(_ usages: [CertificatesV1.KeyUsage]) -> Set<CertificateProfile.Usage> {
         var result: Set<CertificateProfile.Usage> = []
-        if usages.contains("server auth") { result.insert(.server) }
-        if usages.contains("client auth") { result.insert(.client) }
+        if usages.contains(.serverAuth) { result.insert(.server) }
+        if usages.contains(.clientAuth) { result.insert(.client) }
         return result
     }
 }

@@ -41,8 +41,8 @@ struct CloudInstance {
             let address = try Self.checked(given)
             if !all.contains(address) { all.append(address) }
         }
-        if !all.contains(where: { $0.type == "Hostname" }) {
-            all += node.status.addresses.filter { $0.type == "Hostname" }
+        if !all.contains(where: { $0.type == .hostname }) {
+            all += node.status.addresses.filter { $0.type == .hostname }
         }
         var chosen: [CoreV1.NodeAddress] = []
         for text in (node.metadata.annotations[CloudNames.providedNodeIP] ?? "").split(separator: ",") {
@@ -67,7 +67,7 @@ struct CloudInstance {
             throw .init("the provider answered with the invalid address \"\(given.address)\" of type \"\(given.type)\"")
         }
         return CoreV1.NodeAddress {
-            $0.type = given.type
+            $0.type = .init(rawValue: given.type)
             $0.address = given.address
         }
     }
@@ -103,7 +103,7 @@ extension CloudV1.Node {
         self.providerId = node.spec.providerID
         self.addresses = node.status.addresses.map { address in
             CloudV1.NodeAddress {
-                $0.type = address.type
+                $0.type = address.type.rawValue
                 $0.address = address.address
             }
         }

@@ -15,12 +15,12 @@ package struct CloudNodeLifecycleController: Controller {
     package init(period: Duration) { self.period = period }
 
     package var watches: [Watch<ObjectKey>] {
-        [.nodes(by: { [NodeHealth($0).ready?.status == "True", $0.hasTaint(CloudNames.shutdownTaint)] })]
+        [.nodes(by: { [NodeHealth($0).ready?.status == .true, $0.hasTaint(CloudNames.shutdownTaint)] })]
     }
 
     package func reconcile(_ key: ObjectKey, _ world: borrowing World, now: Instant) -> Reconciliation {
         guard let node = world.get(CoreV1.Node.self, key), !node.metadata.isDeleting else { return Reconciliation() }
-        guard NodeHealth(node).ready?.status != "True" else {
+        guard NodeHealth(node).ready?.status != .true else {
             guard node.hasTaint(CloudNames.shutdownTaint) else { return Reconciliation() }
             var updated = node
             updated.spec.taints.removeAll { $0.key == CloudNames.shutdownTaint }
@@ -42,7 +42,7 @@ package struct CloudNodeLifecycleController: Controller {
         if instance.isGone { return Self.deletion(of: node) }
         guard instance.isShutDown, !node.hasTaint(CloudNames.shutdownTaint) else { return [] }
         var updated = node
-        updated.spec.taints.append(CoreV1.Taint { ($0.key, $0.effect) = (CloudNames.shutdownTaint, "NoSchedule") })
+        updated.spec.taints.append(CoreV1.Taint { ($0.key, $0.effect) = (CloudNames.shutdownTaint, .noSchedule) })
         return [.update(updated).tolerating(.notFound)]
     }
 

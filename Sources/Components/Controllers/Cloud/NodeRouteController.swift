@@ -124,8 +124,8 @@ package struct NodeRouteController: Controller {
 
     private static func conditionPatch(of node: CoreV1.Node, isRouted: Bool, now: Instant) -> Write? {
         let condition = CoreV1.NodeCondition {
-            $0.type = "NetworkUnavailable"
-            $0.status = isRouted ? "False" : "True"
+            $0.type = .networkUnavailable
+            $0.status = isRouted ? .false : .true
             $0.reason = isRouted ? "RouteCreated" : "NoRouteCreated"
             $0.message = isRouted ? "RouteController created a route" : "RouteController failed to create a route"
             $0.lastHeartbeatTime = MetaV1.Time(now)

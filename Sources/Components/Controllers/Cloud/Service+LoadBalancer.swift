@@ -15,7 +15,7 @@ extension CloudV1.LoadBalancer {
         self.ports = spec.ports.map { port in
             CloudV1.Port {
                 $0.name = port.name
-                $0.protocol = port.protocol
+                $0.protocol = port.protocol.rawValue
                 $0.port = port.port
                 $0.nodePort = port.nodePort
                 $0.appProtocol = port.appProtocol ?? ""
@@ -25,9 +25,9 @@ extension CloudV1.LoadBalancer {
         let annotated = service.metadata.annotations["service.beta.kubernetes.io/load-balancer-source-ranges"] ?? ""
         let ranges = spec.loadBalancerSourceRanges.isEmpty ? [annotated] : spec.loadBalancerSourceRanges
         self.sourceRanges = ranges.flatMap { $0.split { $0 == "," || $0.isWhitespace } }.map(String.init)
-        self.ipFamilies = spec.ipFamilies
-        self.sessionAffinity = spec.sessionAffinity
-        self.externalTrafficPolicy = spec.externalTrafficPolicy
+        self.ipFamilies = spec.ipFamilies.map(\.rawValue)
+        self.sessionAffinity = spec.sessionAffinity.rawValue
+        self.externalTrafficPolicy = spec.externalTrafficPolicy.rawValue
         self.healthCheckNodePort = spec.healthCheckNodePort
     }
 }
@@ -39,7 +39,9 @@ extension CoreV1.Service {
     /// The status, as the provider is told it.
     var providerIngress: [CloudV1.Ingress] {
         self.status.loadBalancer.ingress.map { point in
-            CloudV1.Ingress { ($0.ip, $0.hostname, $0.ipMode) = (point.ip, point.hostname, point.ipMode ?? "") }
+            CloudV1.Ingress {
+                ($0.ip, $0.hostname, $0.ipMode) = (point.ip, point.hostname, point.ipMode?.rawValue ?? "")
+            }
         }
     }
 }
@@ -60,7 +62,7 @@ extension CloudV1.EnsureLoadBalancerResponse {
             CoreV1.LoadBalancerIngress {
                 $0.ip = point.ip
                 $0.hostname = point.hostname
-                if !point.ip.isEmpty { $0.ipMode = point.ipMode.isEmpty ? "VIP" : point.ipMode }
+                if !point.ip.isEmpty { $0.ipMode = point.ipMode.isEmpty ? .vip : .init(rawValue: point.ipMode) }
             }
         }
     }

@@ -13,7 +13,7 @@ package final class ServiceLoadBalancerController: Controller {
     package static let name = "service-lb-controller"
     package static let eventSource = "service-controller"
     private static let finalizer = "service.kubernetes.io/load-balancer-cleanup"
-    private static let byType = ObjectIndex("type") { [CoreV1.Service(underlying: $0).spec.type] }
+    private static let byType = ObjectIndex("type") { [CoreV1.Service(underlying: $0).spec.type.rawValue] }
 
     private let clusterName: String
     private let records = Mutex<[ObjectKey: LoadBalancerRecord]>([:])
@@ -43,7 +43,7 @@ package final class ServiceLoadBalancerController: Controller {
             return record.map { self.delete($0.name, of: nil, key: key, now: now) } ?? Reconciliation()
         }
         let isHeld = service.metadata.finalizers.contains(Self.finalizer)
-        let isBalanced = service.spec.type == "LoadBalancer" && !service.metadata.isDeleting
+        let isBalanced = service.spec.type == .loadBalancer && !service.metadata.isDeleting
         guard isBalanced, service.spec.loadBalancerClass == nil else {
             guard record != nil || (isHeld && !isBalanced) else { return Reconciliation() }
             return self.delete(service.loadBalancerName, of: service, key: key, now: now)

@@ -79,12 +79,12 @@ package struct CronJobController: Controller {
             return
         }
         let running = jobs.filter { $0.status.end == nil && !$0.metadata.isDeleting }
-        if cron.spec.concurrencyPolicy == "Forbid", !running.isEmpty {
+        if cron.spec.concurrencyPolicy == .forbid, !running.isEmpty {
             let message = "Not starting job because prior execution is running and concurrency policy is Forbid"
             result.events.append(EventNote(object: cron, type: .normal, reason: "JobAlreadyActive", message: message))
             return
         }
-        if cron.spec.concurrencyPolicy == "Replace" {
+        if cron.spec.concurrencyPolicy == .replace {
             result.writes += running.map { Self.delete($0, of: cron) }
             cron.status.active = []
         }
@@ -157,7 +157,7 @@ package struct CronJobController: Controller {
         cron.status.active = jobs.filter { $0.status.end == nil && !$0.metadata.isDeleting }.map { job in
             CoreV1.ObjectReference(to: job.underlying)
         }
-        let ends = jobs.filter { $0.status.end?.type == "Complete" }.compactMap(\.status.completionTime)
+        let ends = jobs.filter { $0.status.end?.type == .complete }.compactMap(\.status.completionTime)
         if let last = ends.max(by: { $0.instant < $1.instant }),
             last.instant > (cron.status.lastSuccessfulTime?.instant ?? Instant(nanosecondsSinceEpoch: 0))
         {
@@ -167,10 +167,10 @@ package struct CronJobController: Controller {
 
     /// Deletes the finished Jobs beyond the history limits.
     private func cleanUp(_ cron: BatchV1.CronJob, _ jobs: [BatchV1.Job]) -> [Write] {
-        let limits = [
-            ("Complete", cron.spec.successfulJobsHistoryLimit ?? 3), ("Failed", cron.spec.failedJobsHistoryLimit ?? 1),
+        let limits: [(BatchV1.JobConditionType, Int32)] = [
+            (.complete, cron.spec.successfulJobsHistoryLimit ?? 3), (.failed, cron.spec.failedJobsHistoryLimit ?? 1),
         ]
-        return limits.flatMap { (type: String, limit: Int32) -> [Write] in
+        return limits.flatMap { (type: BatchV1.JobConditionType, limit: Int32) -> [Write] in
             let ended = jobs.filter { $0.status.end?.type == type && !$0.metadata.isDeleting }.sorted {
                 let (left, right) = ($0.metadata.creationTimestamp.instant, $1.metadata.creationTimestamp.instant)
                 return left == right ? $0.metadata.name < $1.metadata.name : left < right

@@ -18,12 +18,12 @@ struct DaemonPlacement {
 
     /// True if the node should have a pod.
     func shouldRun(on node: CoreV1.Node) -> Bool {
-        self.fits(node) && self.tolerates(node, effects: ["NoSchedule", "NoExecute"])
+        self.fits(node) && self.tolerates(node, effects: [.noSchedule, .noExecute])
     }
 
     /// True if a pod that is already on the node may stay there.
     func mayStay(on node: CoreV1.Node) -> Bool {
-        self.fits(node) && self.tolerates(node, effects: ["NoExecute"])
+        self.fits(node) && self.tolerates(node, effects: [.noExecute])
     }
 
     private func fits(_ node: CoreV1.Node) -> Bool {
@@ -32,7 +32,7 @@ struct DaemonPlacement {
         return self.requirement?.isMet(byNode: metadata.name, labels: metadata.labels) ?? true
     }
 
-    private func tolerates(_ node: CoreV1.Node, effects: Set<String>) -> Bool {
+    private func tolerates(_ node: CoreV1.Node, effects: [CoreV1.TaintEffect]) -> Bool {
         node.spec.taints.allSatisfy { taint in
             !effects.contains(taint.effect) || self.tolerations.contains { $0.tolerates(taint) }
         }
@@ -40,15 +40,15 @@ struct DaemonPlacement {
 
     /// The extra tolerations that DaemonSet pods get.
     private static func daemonTolerations(hostNetwork: Bool) -> [CoreV1.Toleration] {
-        var wanted = [
-            ("not-ready", "NoExecute"), ("unreachable", "NoExecute"), ("disk-pressure", "NoSchedule"),
-            ("memory-pressure", "NoSchedule"), ("pid-pressure", "NoSchedule"), ("unschedulable", "NoSchedule"),
+        var wanted: [(String, CoreV1.TaintEffect)] = [
+            ("not-ready", .noExecute), ("unreachable", .noExecute), ("disk-pressure", .noSchedule),
+            ("memory-pressure", .noSchedule), ("pid-pressure", .noSchedule), ("unschedulable", .noSchedule),
         ]
-        if hostNetwork { wanted.append(("network-unavailable", "NoSchedule")) }
+        if hostNetwork { wanted.append(("network-unavailable", .noSchedule)) }
         return wanted.map { name, effect in
             CoreV1.Toleration {
                 $0.key = "node.kubernetes.io/\(name)"
-                $0.operator = "Exists"
+                $0.operator = .exists
                 $0.effect = effect
             }
         }
@@ -58,7 +58,7 @@ struct DaemonPlacement {
     static func bind(_ pod: inout CoreV1.Pod, to node: String) {
         let requirement = CoreV1.NodeSelectorRequirement {
             $0.key = Self.field
-            $0.operator = "In"
+            $0.operator = .in
             $0.values = [node]
         }
         var affinity = pod.spec.affinity ?? CoreV1.Affinity()
@@ -79,6 +79,6 @@ struct DaemonPlacement {
         if !pod.spec.nodeName.isEmpty { return pod.spec.nodeName }
         let affinity = pod.spec.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution
         let fields = affinity?.nodeSelectorTerms.flatMap(\.matchFields) ?? []
-        return fields.first { $0.key == Self.field && $0.operator == "In" }?.values.first
+        return fields.first { $0.key == Self.field && $0.operator == .in }?.values.first
     }
 }

@@ -63,13 +63,13 @@ struct DaemonPlan {
 
     /// Replaces pods of an old template as far as that may be done now.
     var updates: [Write] {
-        guard self.set.spec.updateStrategy.type != "OnDelete" else { return [] }
+        guard self.set.spec.updateStrategy.type != .onDelete else { return [] }
         return self.surgeMax > 0 ? self.surges : self.replacements
     }
 
     /// The resolved `maxSurge`: the number of nodes that may run a new pod beside an available old one.
     private var surgeMax: Int {
-        guard self.set.spec.updateStrategy.type != "OnDelete" else { return 0 }
+        guard self.set.spec.updateStrategy.type != .onDelete else { return 0 }
         return self.set.spec.updateStrategy.rollingUpdate?.maxSurge?.scaled(of: self.wanted.count, roundUp: true) ?? 0
     }
 

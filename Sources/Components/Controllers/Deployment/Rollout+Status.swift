@@ -22,7 +22,7 @@ extension Rollout {
         guard self.tracksProgress else { return nil }
         var status = self.deployment.status
         let message = "Failed to create new replica set \"\(name)\": \(failure)"
-        status.set("Progressing", value: "False", reason: "ReplicaSetCreateError", message: message, now: now)
+        status.set(.progressing, value: .false, reason: "ReplicaSetCreateError", message: message, now: now)
         return status == self.deployment.status ? nil : status
     }
 
@@ -42,16 +42,16 @@ extension Rollout {
     private func setAvailability(_ status: inout AppsV1.DeploymentStatus, now: Instant) {
         if Int(status.availableReplicas) >= self.desired - self.maxUnavailable {
             status.set(
-                "Available",
-                value: "True",
+                .available,
+                value: .true,
                 reason: "MinimumReplicasAvailable",
                 message: "Deployment has minimum availability.",
                 now: now
             )
         } else {
             status.set(
-                "Available",
-                value: "False",
+                .available,
+                value: .false,
                 reason: "MinimumReplicasUnavailable",
                 message: "Deployment does not have minimum availability.",
                 now: now
@@ -61,9 +61,9 @@ extension Rollout {
 
     /// Copies a ReplicaSet's `ReplicaFailure` condition to the Deployment; the new ReplicaSet takes precedence.
     private func setReplicaFailure(_ status: inout AppsV1.DeploymentStatus) {
-        let type = AppsV1.ReplicaSetStatus.replicaFailure
+        let type = AppsV1.DeploymentConditionType.replicaFailure
         let sets = (self.newSet.map { [$0] } ?? []) + self.oldSets
-        let failure = sets.lazy.flatMap(\.status.conditions).first { $0.type == type }
+        let failure = sets.lazy.flatMap(\.status.conditions).first { $0.type == .replicaFailure }
         let present = status.condition(type)
         if let failure, present?.status == failure.status, present?.reason == failure.reason { return }
         status.conditions.removeAll { $0.type == type }
@@ -82,10 +82,10 @@ extension Rollout {
 
     /// Updates the conditions of a paused Deployment, for which no progress deadline runs.
     private func setPaused(_ status: inout AppsV1.DeploymentStatus, now: Instant) {
-        guard self.tracksProgress, status.condition("Progressing")?.reason != "DeploymentPaused" else { return }
+        guard self.tracksProgress, status.condition(.progressing)?.reason != "DeploymentPaused" else { return }
         status.set(
-            "Progressing",
-            value: "Unknown",
+            .progressing,
+            value: .unknown,
             reason: "DeploymentPaused",
             message: "Deployment is paused",
             now: now
@@ -94,18 +94,18 @@ extension Rollout {
 
     private func setProgress(_ status: inout AppsV1.DeploymentStatus, created: String?, now: Instant) {
         guard self.tracksProgress else {
-            status.conditions.removeAll { $0.type == "Progressing" }
+            status.conditions.removeAll { $0.type == .progressing }
             return
         }
-        let current = status.condition("Progressing")
+        let current = status.condition(.progressing)
         if let created {
             let message = "Created new replica set \"\(created)\""
-            return status.set("Progressing", value: "True", reason: "NewReplicaSetCreated", message: message, now: now)
+            return status.set(.progressing, value: .true, reason: "NewReplicaSetCreated", message: message, now: now)
         }
         if current?.reason == "DeploymentPaused" {
             return status.set(
-                "Progressing",
-                value: "Unknown",
+                .progressing,
+                value: .unknown,
                 reason: "DeploymentResumed",
                 message: "Deployment is resumed",
                 now: now
@@ -119,8 +119,8 @@ extension Rollout {
         if self.isComplete(status) {
             let message = "\(subject) has successfully progressed."
             return status.set(
-                "Progressing",
-                value: "True",
+                .progressing,
+                value: .true,
                 reason: "NewReplicaSetAvailable",
                 message: message,
                 now: now
@@ -129,8 +129,8 @@ extension Rollout {
         if self.hasProgressed(to: status) {
             let message = "\(subject) is progressing."
             status.set(
-                "Progressing",
-                value: "True",
+                .progressing,
+                value: .true,
                 reason: "ReplicaSetUpdated",
                 message: message,
                 now: now,
@@ -138,18 +138,18 @@ extension Rollout {
             )
         } else if current == nil, let newSet = self.newSet {
             let message = "Found new replica set \"\(newSet.metadata.name)\""
-            status.set("Progressing", value: "True", reason: "FoundNewReplicaSet", message: message, now: now)
+            status.set(.progressing, value: .true, reason: "FoundNewReplicaSet", message: message, now: now)
         } else if let deadline = self.progressDeadline(status), now >= deadline {
             let message = "\(subject) has timed out progressing."
-            status.set("Progressing", value: "False", reason: "ProgressDeadlineExceeded", message: message, now: now)
+            status.set(.progressing, value: .false, reason: "ProgressDeadlineExceeded", message: message, now: now)
         }
     }
 
     /// The progress deadline; nil when the rollout is complete, paused, or has already exceeded it.
     func progressDeadline(_ status: AppsV1.DeploymentStatus) -> Instant? {
         guard self.tracksProgress, !self.deployment.spec.paused, !self.isComplete(status),
-            let condition = status.condition("Progressing"), condition.reason != "NewReplicaSetAvailable",
-            condition.status != "False", let seconds = self.deployment.spec.progressDeadlineSeconds
+            let condition = status.condition(.progressing), condition.reason != "NewReplicaSetAvailable",
+            condition.status != .false, let seconds = self.deployment.spec.progressDeadlineSeconds
         else { return nil }
         return condition.lastUpdateTime.instant + .seconds(Int(seconds))
     }
@@ -169,14 +169,14 @@ extension Rollout {
 }
 
 extension AppsV1.DeploymentStatus {
-    func condition(_ type: String) -> AppsV1.DeploymentCondition? {
+    func condition(_ type: AppsV1.DeploymentConditionType) -> AppsV1.DeploymentCondition? {
         self.conditions.first { $0.type == type }
     }
 
     /// Sets a condition; its times change only when it says something new, or when `isProgress`.
     fileprivate mutating func set(
-        _ type: String,
-        value: String,
+        _ type: AppsV1.DeploymentConditionType,
+        value: MetaV1.ConditionStatus,
         reason: String,
         message: String,
         now: Instant,

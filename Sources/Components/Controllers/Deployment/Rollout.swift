@@ -34,7 +34,7 @@ struct Rollout {
 
     var allSets: [AppsV1.ReplicaSet] { self.oldSets + (self.newSet.map { [$0] } ?? []) }
     var desired: Int { Int(self.deployment.spec.replicas ?? 1) }
-    var isRolling: Bool { self.deployment.spec.strategy.type != "Recreate" }
+    var isRolling: Bool { self.deployment.spec.strategy.type != .recreate }
 
     /// The resolved `maxSurge`: the number of pods allowed above the desired count.
     var maxSurge: Int { self.isRolling ? self.fenceposts.surge : 0 }

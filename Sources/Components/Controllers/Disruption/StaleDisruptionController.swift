@@ -33,7 +33,7 @@ package struct StaleDisruptionController: Controller {
         }
         let withdrawn = CoreV1.PodCondition {
             $0.type = announcement.type
-            $0.status = "False"
+            $0.status = .false
             $0.lastTransitionTime = MetaV1.Time(now)
         }
         result.writes = [.mark(pod, isFailed: false, withdrawn)]
@@ -42,7 +42,7 @@ package struct StaleDisruptionController: Controller {
 
     /// Returns an active pod's true `DisruptionTarget` condition, unless the kubelet set it: that one is never reset.
     private static func announcement(_ pod: CoreV1.Pod) -> CoreV1.PodCondition? {
-        guard pod.isActive, let condition = pod.condition("DisruptionTarget"), condition.status == "True",
+        guard pod.isActive, let condition = pod.condition(.disruptionTarget), condition.status == .true,
             condition.reason != "TerminationByKubelet"
         else { return nil }
         return condition

@@ -25,7 +25,7 @@ package struct EndpointSliceController: Controller {
         let present = world.list(DiscoveryV1.EndpointSlice.self, by: .slicesByService, "\(key)").filter { slice in
             slice.manager == DiscoveryV1.EndpointSlice.controllerName && !slice.metadata.isDeleting
         }
-        let types = service.families.map(\.rawValue)
+        let types = service.families.map(\.addressType)
         var writes: [Write] = []
         for family in service.families {
             let endpoints = PodEndpoint.all(of: service, pods, family: family)
@@ -35,8 +35,8 @@ package struct EndpointSliceController: Controller {
                 zones[name] = node?.metadata.labels[TopologyHints.zoneLabel]
             }
             let hints = TopologyHints.zones(of: endpoints, for: service, zones: zones, in: world)
-            let plan = SlicePlan(service: service, addressType: family.rawValue, zones: zones, hints: hints)
-            writes += plan.writes(for: endpoints, present: present.filter { $0.addressType == family.rawValue })
+            let plan = SlicePlan(service: service, addressType: family.addressType, zones: zones, hints: hints)
+            writes += plan.writes(for: endpoints, present: present.filter { $0.addressType == family.addressType })
         }
         return Reconciliation(writes + present.filter { !types.contains($0.addressType) }.map { .delete($0) })
     }

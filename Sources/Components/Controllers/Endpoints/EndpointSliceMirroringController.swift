@@ -22,7 +22,7 @@ package struct EndpointSliceMirroringController: Controller {
 
     /// The addresses of one slice: those of one IP family with the same ports.
     private struct Group {
-        var addressType: String
+        var addressType: DiscoveryV1.AddressType
         var ports: [PodEndpoint.Port]
         var endpoints: [DiscoveryV1.Endpoint] = []
     }
@@ -86,7 +86,7 @@ package struct EndpointSliceMirroringController: Controller {
             let addresses = subset.addresses.map { ($0, true) } + subset.notReadyAddresses.map { ($0, false) }
             skipped += max(0, addresses.count - Self.addressesMax)
             for (address, isReady) in addresses.prefix(Self.addressesMax) {
-                let type = address.ip.contains(":") ? "IPv6" : "IPv4"
+                let type: DiscoveryV1.AddressType = address.ip.contains(":") ? .ipv6 : .ipv4
                 let endpoint = Self.endpoint(address, isReady: isReady)
                 guard let place = groups.firstIndex(where: { $0.addressType == type && $0.ports == ports }) else {
                     groups.append(Group(addressType: type, ports: ports, endpoints: [endpoint]))

@@ -7,12 +7,12 @@ struct PodEndpoint: Hashable {
     /// A port as the pod has it.
     struct Port: Hashable, Comparable {
         var name: String
-        var `protocol`: String
+        var `protocol`: CoreV1.PortProtocol
         var number: Int32
         var appProtocol: String?
 
         static func < (left: Port, right: Port) -> Bool {
-            (left.name, left.protocol, left.number) < (right.name, right.protocol, right.number)
+            (left.name, left.protocol.rawValue, left.number) < (right.name, right.protocol.rawValue, right.number)
         }
     }
 
@@ -53,13 +53,13 @@ struct PodEndpoint: Hashable {
 
     /// A target port is a number, or the name of a container's port.
     private static func port(_ port: CoreV1.ServicePort, of pod: CoreV1.Pod) -> Port? {
-        let transport = port.protocol.isEmpty ? "TCP" : port.protocol
+        let transport = port.protocol.isEmpty ? .tcp : port.protocol
         var number: Int32
         if port.targetPort.isString {
-            let sidecars = pod.spec.initContainers.filter { $0.restartPolicy == "Always" }
+            let sidecars = pod.spec.initContainers.filter { $0.restartPolicy == .always }
             let named = (pod.spec.containers + sidecars).lazy.flatMap(\.ports).first { candidate in
                 candidate.name == port.targetPort.strVal
-                    && (candidate.protocol.isEmpty ? "TCP" : candidate.protocol) == transport
+                    && (candidate.protocol.isEmpty ? .tcp : candidate.protocol) == transport
             }
             guard let named else { return nil }
             number = named.containerPort
@@ -97,7 +97,7 @@ extension DiscoveryV1.EndpointPort {
     var asPort: PodEndpoint.Port {
         PodEndpoint.Port(
             name: self.name ?? "",
-            protocol: self.protocol ?? "TCP",
+            protocol: self.protocol ?? .tcp,
             number: self.port ?? 0,
             appProtocol: self.appProtocol
         )

@@ -33,11 +33,11 @@ extension CoreV1.Service {
     static let headlessLabel = "service.kubernetes.io/headless"
 
     /// True if the Service's endpoints follow its selector; those of other Services are managed by somebody else.
-    var selectsPods: Bool { !self.spec.selector.isEmpty && self.spec.type != "ExternalName" }
+    var selectsPods: Bool { !self.spec.selector.isEmpty && self.spec.type != .externalName }
 
     /// The IP families of the Service's endpoints, primary first; never empty.
     var families: [IPFamily] {
-        let named = self.spec.ipFamilies.compactMap(IPFamily.init)
+        let named = self.spec.ipFamilies.compactMap { IPFamily(rawValue: $0.rawValue) }
         return named.isEmpty ? [IPAddress(self.spec.clusterIP)?.family ?? .ipv4] : named
     }
 

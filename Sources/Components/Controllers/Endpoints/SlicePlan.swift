@@ -10,7 +10,7 @@ struct SlicePlan {
 
     let service: CoreV1.Service
     /// The IP family of all its endpoints and slices.
-    let addressType: String
+    let addressType: DiscoveryV1.AddressType
     /// The zones of nodes by their names.
     let zones: [String: String]
     /// The zones that endpoints shall serve, by their pods' uids.

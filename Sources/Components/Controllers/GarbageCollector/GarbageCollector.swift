@@ -204,7 +204,7 @@ package struct GarbageCollector: Controller {
         return .patchFinalizers(rest, of: node.metadata, in: node.key.resource)
     }
 
-    private static func delete(_ node: OwnerGraph.Node, _ propagation: DeleteOptions.Propagation) -> Write {
+    private static func delete(_ node: OwnerGraph.Node, _ propagation: MetaV1.DeletionPropagation) -> Write {
         let options = DeleteOptions(propagation: propagation, uid: node.metadata.uid)
         return Write(.delete(node.key.resource, node.key.object, options)).tolerating(.notFound)
     }

@@ -34,9 +34,9 @@ struct JobOutcome: Hashable {
     )
 
     /// The type of the interim condition that announces the outcome while pods are still terminating.
-    var interimType: String { self.isSuccess ? "SuccessCriteriaMet" : "FailureTarget" }
+    var interimType: BatchV1.JobConditionType { self.isSuccess ? .successCriteriaMet : .failureTarget }
     /// The condition that says that the job is over.
-    var finalType: String { self.isSuccess ? "Complete" : "Failed" }
+    var finalType: BatchV1.JobConditionType { self.isSuccess ? .complete : .failed }
 
     init(isSuccess: Bool, reason: String, message: String) {
         self.isSuccess = isSuccess
@@ -46,8 +46,8 @@ struct JobOutcome: Hashable {
 
     /// The outcome already recorded in the Job's conditions.
     init?(decided status: BatchV1.JobStatus) {
-        for (type, isSuccess) in [("SuccessCriteriaMet", true), ("FailureTarget", false)] {
-            guard let condition = status.conditions.first(where: { $0.type == type && $0.status == "True" }) else {
+        for (type, isSuccess) in [(BatchV1.JobConditionType.successCriteriaMet, true), (.failureTarget, false)] {
+            guard let condition = status.conditions.first(where: { $0.type == type && $0.status == .true }) else {
                 continue
             }
             self.init(isSuccess: isSuccess, reason: condition.reason, message: condition.message)

@@ -49,7 +49,7 @@ extension JobPass {
     private func failures(of index: Int) -> IndexFailures {
         guard let predecessor = self.predecessors[index] else { return IndexFailures() }
         var failures = predecessor.indexFailures
-        if self.job.spec.podFailurePolicy?.match(predecessor)?.action == "Ignore" {
+        if self.job.spec.podFailurePolicy?.match(predecessor)?.action == .ignore {
             failures.ignored += 1
         } else {
             failures.counted += 1

@@ -18,7 +18,7 @@ extension JobPass {
         let spec = self.job.spec
         if let policy = spec.podFailurePolicy {
             let matches = self.pods.all.lazy.filter(self.pods.isFailed).compactMap(policy.match)
-            if let match = matches.first(where: { $0.action == "FailJob" }) {
+            if let match = matches.first(where: { $0.action == .failJob }) {
                 return JobOutcome(isSuccess: false, reason: "PodFailurePolicy", message: match.message)
             }
         }
@@ -31,8 +31,8 @@ extension JobPass {
 
     /// True if the container restarts under `restartPolicy: OnFailure` have reached the Job's `backoffLimit`.
     private var hasTooManyRestarts: Bool {
-        guard self.job.spec.template.spec.restartPolicy == "OnFailure" else { return false }
-        let running = self.pods.all.filter { $0.status.phase == "Running" || $0.status.phase == "Pending" }
+        guard self.job.spec.template.spec.restartPolicy == .onFailure else { return false }
+        let running = self.pods.all.filter { $0.status.phase == .running || $0.status.phase == .pending }
         let containers = running.flatMap { $0.status.initContainerStatuses + $0.status.containerStatuses }
         let restarts = containers.reduce(0) { $0 + Int($1.restartCount) }
         return restarts >= max(1, Int(self.job.spec.backoffLimit ?? 6))

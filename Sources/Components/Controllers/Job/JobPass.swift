@@ -44,7 +44,7 @@ struct JobPass {
     }
 
     var isSuspended: Bool { self.job.spec.suspend ?? false }
-    var isIndexed: Bool { self.job.spec.completionMode == "Indexed" }
+    var isIndexed: Bool { self.job.spec.completionMode == .indexed }
 
     // MARK: Counting
 
@@ -60,7 +60,7 @@ struct JobPass {
 
     private mutating func countEnded() {
         let known = Set(self.noted.succeeded + self.noted.failed)
-        let succeeded = self.pods.held.filter { $0.status.phase == "Succeeded" }
+        let succeeded = self.pods.held.filter { $0.status.phase == .succeeded }
         let failed = self.pods.held.filter(self.pods.isFailed)
         self.succeeded = Int(self.updated.status.succeeded) + self.noted.succeeded.count
         self.succeeded += succeeded.count { !known.contains($0.metadata.uid) }
@@ -77,7 +77,7 @@ struct JobPass {
         let before = IndexSet(self.job.status.failedIndexes ?? "", limit: Int(self.job.spec.completions ?? 0))
         let last = failed.filter { pod in
             let rule = self.job.spec.podFailurePolicy?.match(pod)
-            return rule?.action == "FailIndex" || (rule?.action != "Ignore" && pod.indexFailures.counted >= limit)
+            return rule?.action == .failIndex || (rule?.action != .ignore && pod.indexFailures.counted >= limit)
         }
         let failedIndexes = before.union(IndexSet(last.compactMap(self.pods.index)))
         self.failedIndexes = failedIndexes
@@ -96,7 +96,7 @@ struct JobPass {
 
     /// True if a failure of this pod counts against the Job.
     private func counts(_ pod: CoreV1.Pod) -> Bool {
-        self.pods.isPart(pod) && self.job.spec.podFailurePolicy?.match(pod)?.action != "Ignore"
+        self.pods.isPart(pod) && self.job.spec.podFailurePolicy?.match(pod)?.action != .ignore
     }
 
     // MARK: Deciding
@@ -140,13 +140,13 @@ struct JobPass {
     }
 
     mutating func suspendOrResume() {
-        let wasSuspended = self.job.status.conditions.contains { $0.type == "Suspended" && $0.status == "True" }
+        let wasSuspended = self.job.status.conditions.contains { $0.type == .suspended && $0.status == .true }
         if self.isSuspended {
             self.dismiss(self.pods.active)
             guard !wasSuspended else { return }
             self.updated.status.set(
-                "Suspended",
-                value: "True",
+                .suspended,
+                value: .true,
                 reason: "JobSuspended",
                 message: "Job suspended",
                 now: self.now
@@ -158,8 +158,8 @@ struct JobPass {
             // `activeDeadlineSeconds` counts from the start time.
             self.updated.status.startTime = MetaV1.Time(self.now)
             self.updated.status.set(
-                "Suspended",
-                value: "False",
+                .suspended,
+                value: .false,
                 reason: "JobResumed",
                 message: "Job resumed",
                 now: self.now
@@ -200,7 +200,7 @@ struct JobPass {
         if let outcome {
             self.updated.status.set(
                 outcome.interimType,
-                value: "True",
+                value: .true,
                 reason: outcome.reason,
                 message: outcome.message,
                 now: self.now
@@ -231,12 +231,12 @@ struct JobPass {
             self.pods.held.filter { !self.dismissed.contains($0.metadata.uid) }
         )
         let over = others.filter { pod in
-            if outcome != nil || pod.status.phase == "Succeeded" { return true }
+            if outcome != nil || pod.status.phase == .succeeded { return true }
             let predecessor = self.pods.index(of: pod).flatMap { self.predecessors[$0] }
             return self.pods.isFailed(pod) && predecessor?.metadata.uid != pod.metadata.uid
         }.prefix(Self.releasesMax)
         for pod in over where !known.contains(pod.metadata.uid) {
-            if pod.status.phase == "Succeeded" {
+            if pod.status.phase == .succeeded {
                 // A pod of an indexed Job is tracked by its index instead.
                 if !self.isIndexed { self.noted.succeeded.append(pod.metadata.uid) }
             } else if self.pods.isFailed(pod) || outcome?.isSuccess == false, self.counts(pod) {
@@ -250,7 +250,7 @@ struct JobPass {
     private mutating func end(_ outcome: JobOutcome) {
         self.updated.status.set(
             outcome.finalType,
-            value: "True",
+            value: .true,
             reason: outcome.reason,
             message: outcome.message,
             now: self.now

@@ -25,8 +25,8 @@ struct JobPods {
         self.active = pods.filter(\.isActive)
         self.held = pods.filter { $0.metadata.finalizers.contains(JobLabels.finalizer) }
         self.heldUIDs = Set(self.held.map(\.metadata.uid))
-        self.areReplacedLate = job.spec.podReplacementPolicy == "Failed" || job.spec.podFailurePolicy != nil
-        self.indexCount = job.spec.completionMode == "Indexed" ? Int(job.spec.completions ?? 0) : nil
+        self.areReplacedLate = job.spec.podReplacementPolicy == .failed || job.spec.podFailurePolicy != nil
+        self.indexCount = job.spec.completionMode == .indexed ? Int(job.spec.completions ?? 0) : nil
     }
 
     var ready: Int { self.active.count(where: \.isReady) }
@@ -37,7 +37,7 @@ struct JobPods {
 
     /// True if the pod has failed. A terminating pod also counts as failed, unless pods are replaced late.
     func isFailed(_ pod: CoreV1.Pod) -> Bool {
-        if pod.isTerminated || self.areReplacedLate { return pod.status.phase == "Failed" }
+        if pod.isTerminated || self.areReplacedLate { return pod.status.phase == .failed }
         return pod.metadata.deletionTimestamp != nil
     }
 
@@ -54,14 +54,14 @@ struct JobPods {
 
     /// The time of the latest pod failure.
     var lastFailure: Instant? {
-        self.all.filter { $0.status.phase == "Failed" }.map(Self.end).max()
+        self.all.filter { $0.status.phase == .failed }.map(Self.end).max()
     }
 
     /// Failures since the last success, of the pods that are still there.
     var failuresInARow: Int {
-        let lastSuccess = self.all.filter { $0.status.phase == "Succeeded" }.map(Self.end).max()
+        let lastSuccess = self.all.filter { $0.status.phase == .succeeded }.map(Self.end).max()
         return self.all.count { pod in
-            pod.status.phase == "Failed" && (lastSuccess.map { Self.end(pod) > $0 } ?? true)
+            pod.status.phase == .failed && (lastSuccess.map { Self.end(pod) > $0 } ?? true)
         }
     }
 

@@ -5,11 +5,17 @@ internal import Wire
 extension BatchV1.JobStatus {
     /// The condition that says that the job is over.
     var end: BatchV1.JobCondition? {
-        self.conditions.first { ($0.type == "Complete" || $0.type == "Failed") && $0.status == "True" }
+        self.conditions.first { ($0.type == .complete || $0.type == .failed) && $0.status == .true }
     }
 
     /// Sets a condition; its times change only when it says something new.
-    mutating func set(_ type: String, value: String, reason: String, message: String, now: Instant) {
+    mutating func set(
+        _ type: BatchV1.JobConditionType,
+        value: MetaV1.ConditionStatus,
+        reason: String,
+        message: String,
+        now: Instant
+    ) {
         var conditions = self.conditions
         let place = conditions.firstIndex { $0.type == type }
         var condition = place.map { conditions[$0] } ?? BatchV1.JobCondition { $0.type = type }

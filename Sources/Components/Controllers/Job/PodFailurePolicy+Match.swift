@@ -4,7 +4,7 @@ extension BatchV1.PodFailurePolicy {
     /// A rule that a failed pod meets.
     struct Match: Hashable {
         /// `FailJob`, `FailIndex`, `Ignore` or `Count`.
-        var action: String
+        var action: BatchV1.PodFailurePolicyAction
         /// The message of a Job that fails by this rule.
         var message: String
     }
@@ -37,8 +37,8 @@ extension BatchV1.PodFailurePolicyOnExitCodesRequirement {
         guard let code = container.state.terminated?.exitCode, code != 0 else { return false }
         if let name = self.containerName, name != container.name { return false }
         return switch self.operator {
-        case "In": self.values.contains(code)
-        case "NotIn": !self.values.contains(code)
+        case .in: self.values.contains(code)
+        case .notIn: !self.values.contains(code)
         default: false
         }
     }

@@ -31,7 +31,7 @@ struct AddressGrant {
 
     private func ingress(at address: IPAddress) -> CoreV1.LoadBalancerIngress {
         CoreV1.LoadBalancerIngress {
-            ($0.ip, $0.ipMode) = (address.description, "VIP")
+            ($0.ip, $0.ipMode) = (address.description, .vip)
             guard self.source == .nodes else { return }
             $0.ports = self.service.spec.ports.map { port in
                 CoreV1.PortStatus { ($0.port, $0.protocol) = (port.port, port.protocol) }
@@ -40,7 +40,7 @@ struct AddressGrant {
     }
 
     private func condition(after former: MetaV1.Condition?, now: Instant) -> MetaV1.Condition {
-        let status = self.addresses.isEmpty ? "False" : "True"
+        let status: MetaV1.ConditionStatus = self.addresses.isEmpty ? .false : .true
         let untold = self.problems.count - Self.problemsToldMax
         let problems = self.problems.prefix(Self.problemsToldMax) + (untold > 0 ? ["and \(untold) more"] : [])
         var condition = former ?? MetaV1.Condition { $0.type = self.source.rawValue }
@@ -66,7 +66,7 @@ struct AddressGrant {
             return problems == former?.message ? nil : note("SyncLoadBalancerFailed", message)
         }
         if self.addresses.isEmpty { return note("EnsuringLoadBalancer", "Ensuring load balancer") }
-        return former?.status == "True" && self.source == .nodes
+        return former?.status == .true && self.source == .nodes
             ? note("UpdatedLoadBalancer", "Updated load balancer with new hosts")
             : note("EnsuredLoadBalancer", "Ensured load balancer")
     }

@@ -22,8 +22,8 @@ package struct BalancerAddressController: Controller {
 
     private static let byConcern = ObjectIndex("balancerConcern") { message in
         let service = CoreV1.Service(underlying: message)
-        let isBalanced = service.spec.type == "LoadBalancer" || BalancerAddressSource(of: service) != nil
-        let isExposed = isBalanced || service.spec.type == "NodePort" || !service.spec.externalIPs.isEmpty
+        let isBalanced = service.spec.type == .loadBalancer || BalancerAddressSource(of: service) != nil
+        let isExposed = isBalanced || service.spec.type == .nodePort || !service.spec.externalIPs.isEmpty
         return (isBalanced ? ["balanced"] : []) + (isExposed ? ["exposed"] : [])
     }
 
@@ -42,7 +42,7 @@ package struct BalancerAddressController: Controller {
         let slices = Watch(DiscoveryV1.EndpointSlice.resource, indexes: [.slicesByService]) { change, world in
             let name = change.metadata.labels[DiscoveryV1.EndpointSlice.serviceNameLabel] ?? ""
             let service = world.get(CoreV1.Service.self, ObjectKey(namespace: change.metadata.namespace, name: name))
-            return service?.spec.externalTrafficPolicy == "Local" ? Self.work(in: world) : []
+            return service?.spec.externalTrafficPolicy == .local ? Self.work(in: world) : []
         }
         let pods = Watch<ObjectKey>(CoreV1.Pod.resource, indexes: [NodeAddressGrants.byHostPort]) { change, world in
             let work = Self.work(in: world)
@@ -60,7 +60,7 @@ package struct BalancerAddressController: Controller {
     package func reconcile(_ key: ObjectKey, _ world: borrowing World, now: Instant) -> Reconciliation {
         let exposed = world.list(CoreV1.Service.self, by: Self.byConcern, "exposed")
         let isOurs = { (service: CoreV1.Service) in
-            self.supply != .off && service.spec.type == "LoadBalancer" && service.spec.loadBalancerClass == nil
+            self.supply != .off && service.spec.type == .loadBalancer && service.spec.loadBalancerClass == nil
         }
         // The sort is stable, so Services created in the same second stay in the order of their names.
         let ours = exposed.filter(isOurs)

@@ -16,8 +16,8 @@ struct BalancerNode: Equatable, Sendable {
         self.name = node.metadata.name
         self.isServing =
             !node.isExcludedFromLoadBalancers
-            && node.status.conditions.contains { $0.type == "Ready" && $0.status == "True" }
-        self.addresses = ["ExternalIP", "InternalIP"].flatMap { type in
+            && node.status.conditions.contains { $0.type == .ready && $0.status == .true }
+        self.addresses = [.externalIP, .internalIP].flatMap { type in
             node.status.addresses.filter { $0.type == type }.compactMap { IPAddress($0.address) }
         }
         self.ports = node.balancerPorts

@@ -61,14 +61,14 @@ struct NodeAddressGrants {
             let problem = "spec.loadBalancerIP: \(spec.loadBalancerIP) is no available node's, and there is no pool"
             if nodes.isEmpty { return grant.problems.append(problem) }
         }
-        if spec.externalTrafficPolicy == "Local" {
+        if spec.externalTrafficPolicy == .local {
             let hosts = Self.hosts(of: grant.service, world)
             nodes.removeAll { !hosts.contains($0.name) }
         }
         var count = 0
         for node in nodes where count < Self.nodesMax {
             let addresses = spec.ipFamilies.compactMap { family in
-                ([wish].compactMap(\.self) + node.addresses).first { $0.family.rawValue == family }
+                ([wish].compactMap(\.self) + node.addresses).first { $0.family.inService == family }
             }
             var problems = addresses.isEmpty ? ["node \(node.name) has no address of the Service's IP families"] : []
             for port in ports {

@@ -40,17 +40,17 @@ struct PoolAddressGrants {
             return grant
         }
         for family in families {
-            let all = self.pool.addresses(isIPv4: family == "IPv4")
+            let all = self.pool.addresses(isIPv4: family == .ipv4)
             let kept = service.ingressAddresses.filter { self.pool.contains($0) && users[$0] == service.title }
             let address =
-                ([wish].compactMap(\.self) + kept).first { $0.family.rawValue == family }
+                ([wish].compactMap(\.self) + kept).first { $0.family.inService == family }
                 ?? all.first { users[$0] == nil && !requested.contains($0) }
             if let address {
                 users[address] = service.title
                 grant.addresses.append(address)
             } else if all.contains(where: { _ in true }) {
                 grant.problems.append("the pool has no free \(family) address")
-            } else if families.count == 1 || service.spec.ipFamilyPolicy == "RequireDualStack" {
+            } else if families.count == 1 || service.spec.ipFamilyPolicy == .requireDualStack {
                 grant.problems.append("spec.ipFamilies: the pool has no \(family) range")
             }
         }
@@ -59,7 +59,7 @@ struct PoolAddressGrants {
 
     private func problem(withWish wish: IPAddress?, of service: CoreV1.Service, users: [IPAddress: String]) -> String? {
         guard let wish else { return "is not an IP address" }
-        guard service.spec.ipFamilies.contains(wish.family.rawValue) else {
+        guard service.spec.ipFamilies.contains(wish.family.inService) else {
             return "is not of the Service's IP families"
         }
         guard self.pool.contains(wish) else { return "is not in the pool \(self.pool)" }

@@ -165,14 +165,14 @@ struct ClaimProvisioning: Sendable {
         }
     }
 
-    private func capability(_ accessMode: String) -> CSI.VolumeCapability {
-        let modes: [String: CSI.VolumeCapability.AccessMode.Mode] = [
-            "ReadWriteMany": .multiNodeMultiWriter, "ReadOnlyMany": .multiNodeReaderOnly,
-            "ReadWriteOncePod": .singleNodeSingleWriter,
+    private func capability(_ accessMode: CoreV1.PersistentVolumeAccessMode) -> CSI.VolumeCapability {
+        let modes: [CoreV1.PersistentVolumeAccessMode: CSI.VolumeCapability.AccessMode.Mode] = [
+            .readWriteMany: .multiNodeMultiWriter, .readOnlyMany: .multiNodeReaderOnly,
+            .readWriteOncePod: .singleNodeSingleWriter,
         ]
         return CSI.VolumeCapability {
             $0.accessMode.mode = modes[accessMode] ?? .singleNodeMultiWriter
-            if self.claim.spec.volumeMode == "Block" {
+            if self.claim.spec.volumeMode == .block {
                 $0.block = CSI.VolumeCapability.BlockVolume()
             } else {
                 $0.mount = CSI.VolumeCapability.MountVolume { $0.mountFlags = self.storageClass.mountOptions }
@@ -183,13 +183,13 @@ struct ClaimProvisioning: Sendable {
     /// Builds the PV. Nothing in it comes from the node's answer, which could name another tenant's volume or node.
     private func volume(on node: String) -> CoreV1.PersistentVolume {
         let requirement = CoreV1.NodeSelectorRequirement {
-            ($0.key, $0.operator, $0.values) = (CSI.LocalDriver.nodeKey, "In", [node])
+            ($0.key, $0.operator, $0.values) = (CSI.LocalDriver.nodeKey, .in, [node])
         }
-        let policy = self.storageClass.reclaimPolicy ?? "Delete"
+        let policy = self.storageClass.reclaimPolicy ?? .delete
         return CoreV1.PersistentVolume {
             $0.metadata.name = self.claim.provisionedName
             $0.metadata.annotations = [VolumeAnnotation.provisionedBy: CSI.LocalDriver.name]
-            $0.metadata.finalizers = policy == "Delete" ? [LocalVolumeReclaimer.finalizer] : []
+            $0.metadata.finalizers = policy == .delete ? [LocalVolumeReclaimer.finalizer] : []
             $0.spec.capacity = self.claim.spec.resources.requests.filter { $0.key == "storage" }
             $0.spec.accessModes = self.claim.spec.accessModes
             $0.spec.volumeMode = self.claim.spec.volumeMode

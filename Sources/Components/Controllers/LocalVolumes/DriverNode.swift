@@ -12,7 +12,7 @@ enum DriverNode: Hashable, Sendable {
             self = .gone
             return
         }
-        let isReady = node.status.conditions.contains { $0.type == "Ready" && $0.status == "True" }
+        let isReady = node.status.conditions.contains { $0.type == .ready && $0.status == .true }
         self = !isReady ? .notReady : node.metadata.labels[CSI.LocalDriver.nodeKey] == nil ? .unregistered : .ready
     }
 
@@ -72,6 +72,6 @@ extension World {
     /// The volume of a claim, if both say that they are bound to each other.
     func boundVolume(of claim: CoreV1.PersistentVolumeClaim) -> CoreV1.PersistentVolume? {
         let volume = self.get(CoreV1.PersistentVolume.self, ObjectKey(name: claim.spec.volumeName))
-        return claim.status.phase == "Bound" && volume?.spec.claimRef?.uid == claim.metadata.uid ? volume : nil
+        return claim.status.phase == .bound && volume?.spec.claimRef?.uid == claim.metadata.uid ? volume : nil
     }
 }

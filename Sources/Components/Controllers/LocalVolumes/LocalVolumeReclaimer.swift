@@ -27,9 +27,9 @@ struct LocalVolumeReclaimer: Controller {
         guard let volume = world.get(CoreV1.PersistentVolume.self, key), let handle = LocalHandle(volume),
             volume.metadata.annotations[VolumeAnnotation.provisionedBy] == CSI.LocalDriver.name
         else { return Reconciliation() }
-        guard volume.spec.persistentVolumeReclaimPolicy == "Delete" else { return Self.hold(volume, false) }
+        guard volume.spec.persistentVolumeReclaimPolicy == .delete else { return Self.hold(volume, false) }
         let isDeleting = volume.metadata.isDeleting
-        guard volume.status.phase == "Released" || (isDeleting && volume.spec.claimRef == nil) else {
+        guard volume.status.phase == .released || (isDeleting && volume.spec.claimRef == nil) else {
             return isDeleting ? Reconciliation() : Self.hold(volume, true)
         }
         // Without the finalizer the data are gone, or somebody wants them to stay.

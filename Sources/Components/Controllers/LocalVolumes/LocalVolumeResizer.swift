@@ -29,12 +29,12 @@ struct LocalVolumeResizer: Controller {
             let isReported = wanted.amount <= claim.status.capacity["storage"]?.amount ?? .zero && !claim.isResizing
             guard !isReported else { return Reconciliation() }
             claim.status.capacity["storage"] = size
-            claim.status.conditions.removeAll { $0.type == "Resizing" }
+            claim.status.conditions.removeAll { $0.type == .resizing }
             return Self.report(claim, reason: "VolumeResizeSuccessful", "Resize volume succeeded")
         }
         guard claim.isResizing else {
             let condition = CoreV1.PersistentVolumeClaimCondition {
-                ($0.type, $0.status, $0.lastTransitionTime) = ("Resizing", "True", MetaV1.Time(now))
+                ($0.type, $0.status, $0.lastTransitionTime) = (.resizing, .true, MetaV1.Time(now))
             }
             claim.status.conditions.append(condition)
             return Self.report(claim, reason: "Resizing", "External resizer is resizing volume \(volume.metadata.name)")
@@ -73,5 +73,5 @@ struct LocalVolumeResizer: Controller {
 }
 
 extension CoreV1.PersistentVolumeClaim {
-    fileprivate var isResizing: Bool { self.status.conditions.contains { $0.type == "Resizing" } }
+    fileprivate var isResizing: Bool { self.status.conditions.contains { $0.type == .resizing } }
 }

@@ -21,37 +21,37 @@ struct NamespaceConditions {
 
     /// The conditions, with the times of those that have not changed.
     func merged(into present: [CoreV1.NamespaceCondition], now: Instant) -> [CoreV1.NamespaceCondition] {
-        let content =
+        let content: (MetaV1.ConditionStatus, String, String) =
             self.contents.isEmpty
-            ? ("False", "ContentRemoved", "All content successfully removed")
+            ? (.false, "ContentRemoved", "All content successfully removed")
             : (
-                "True", "SomeResourcesRemain",
+                .true, "SomeResourcesRemain",
                 "Some resources are remaining: \(self.contents.joined(separator: ", "))"
             )
-        let held =
+        let held: (MetaV1.ConditionStatus, String, String) =
             self.finalizers.isEmpty
-            ? ("False", "ContentHasNoFinalizers", "All content-preserving finalizers finished")
+            ? (.false, "ContentHasNoFinalizers", "All content-preserving finalizers finished")
             : (
-                "True", "SomeFinalizersRemain",
+                .true, "SomeFinalizersRemain",
                 "Some content in the namespace has finalizers remaining: \(self.finalizers.joined(separator: ", "))"
             )
-        let conditions: [(String, (String, String, String))] = [
+        let conditions: [(CoreV1.NamespaceConditionType, (MetaV1.ConditionStatus, String, String))] = [
             (
-                "NamespaceDeletionDiscoveryFailure",
-                ("False", "ResourcesDiscovered", "All resources successfully discovered")
+                .namespaceDeletionDiscoveryFailure,
+                (.false, "ResourcesDiscovered", "All resources successfully discovered")
             ),
             (
-                "NamespaceDeletionGroupVersionParsingFailure",
-                ("False", "ParsedGroupVersions", "All legacy kube types successfully parsed")
+                .namespaceDeletionGroupVersionParsingFailure,
+                (.false, "ParsedGroupVersions", "All legacy kube types successfully parsed")
             ),
             (
-                "NamespaceDeletionContentFailure",
+                .namespaceDeletionContentFailure,
                 (
-                    "False", "ContentDeleted",
+                    .false, "ContentDeleted",
                     "All content successfully deleted, may be waiting on finalization"
                 )
             ),
-            ("NamespaceContentRemaining", content), ("NamespaceFinalizersRemaining", held),
+            (.namespaceContentRemaining, content), (.namespaceFinalizersRemaining, held),
         ]
         return conditions.map { type, value in
             let known = present.first { $0.type == type }

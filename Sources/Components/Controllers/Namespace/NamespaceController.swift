@@ -7,7 +7,6 @@ internal import Wire
 /// Empties namespaces that are being deleted, and then removes their finalizer.
 package struct NamespaceController: Controller {
     package static let name = "namespace-controller"
-    static let finalizer = "kubernetes"
     /// Retry interval for a namespace whose deletion is still blocked.
     private static let retryPeriod = Duration.seconds(5)
 
@@ -38,7 +37,7 @@ package struct NamespaceController: Controller {
 
     package func reconcile(_ key: ObjectKey, _ world: borrowing World, now: Instant) -> Reconciliation {
         guard let namespace = world.get(CoreV1.Namespace.self, key), namespace.metadata.isDeleting,
-            namespace.spec.finalizers.contains(Self.finalizer)
+            namespace.spec.finalizers.contains(.kubernetes)
         else { return Reconciliation() }
         var remaining: [(GroupVersionResource, [MetaV1.ObjectMeta])] = []
         let contents = world.customResources.filter(\.isNamespaced).map(\.resource) + self.contents
@@ -53,7 +52,7 @@ package struct NamespaceController: Controller {
         if remaining.isEmpty {
             result.writes += contents.map { Write(.requireNone($0, namespace: key.name)) }
             var finalized = namespace
-            finalized.spec.finalizers.removeAll { $0 == Self.finalizer }
+            finalized.spec.finalizers.removeAll { $0 == .kubernetes }
             var write = Write(.updateSubresource(finalized.underlying, "finalize"))
             write.tolerated = [.notFound, .conflict]
             result.writes.append(write)

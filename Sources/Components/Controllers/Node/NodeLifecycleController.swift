@@ -64,7 +64,7 @@ package struct NodeLifecycleController: Controller {
             var updated = node
             updated.spec.taints = taints
             result.writes = [.update(updated).tolerating(.notFound)]
-        } else if health.ready?.status == "Unknown" {
+        } else if health.ready?.status == .unknown {
             result.writes = Self.markPodsNotReady(node, world, now: now)
         }
         return result
@@ -72,7 +72,7 @@ package struct NodeLifecycleController: Controller {
 
     /// True if pods must be evicted from the node.
     private func evicts(_ health: NodeHealth, in zone: NodeZone, now: Instant) -> Bool {
-        guard let ready = health.ready, ready.status != "True" else { return false }
+        guard let ready = health.ready, ready.status != .true else { return false }
         return self.monitor.admitEviction(in: zone, isUnderWay: health.isEvicting, now: now)
     }
 
@@ -82,8 +82,8 @@ package struct NodeLifecycleController: Controller {
         let key = ObjectKey(node.metadata)
         let marks = world.list(CoreV1.Pod.self, by: .nodeName, key.name).filter(\.isReady).map { pod in
             var updated = pod
-            for place in updated.status.conditions.indices where updated.status.conditions[place].type == "Ready" {
-                updated.status.conditions[place].status = "False"
+            for place in updated.status.conditions.indices where updated.status.conditions[place].type == .ready {
+                updated.status.conditions[place].status = .false
                 updated.status.conditions[place].lastTransitionTime = MetaV1.Time(now)
             }
             let event = EventNote(object: pod, type: .warning, reason: "NodeNotReady", message: "Node is not ready")

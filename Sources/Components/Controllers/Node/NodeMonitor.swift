@@ -48,7 +48,7 @@ package final class NodeMonitor: Sendable {
 
     /// Returns the time since which no new heartbeat of a node has been seen.
     func silentSince(_ node: CoreV1.Node, _ lease: CoordinationV1.Lease?, now: Instant) -> Instant {
-        let ready = node.status.conditions.first { $0.type == "Ready" }
+        let ready = node.status.conditions.first { $0.type == .ready }
         let sign = Sign(renewal: lease?.spec.renewTime, heartbeat: ready?.lastHeartbeatTime)
         return self.look(now: now) { state in
             Self.readTaints(of: node, &state, now: now)
@@ -78,7 +78,7 @@ package final class NodeMonitor: Sendable {
 
     private static func readTaints(of node: CoreV1.Node, _ state: inout State, now: Instant) {
         let known = state.taints[node.metadata.name] ?? [:]
-        let names = node.spec.taints.filter { $0.effect == "NoExecute" }.map(Self.name)
+        let names = node.spec.taints.filter { $0.effect == .noExecute }.map(Self.name)
         let current = Dictionary(names.map { ($0, known[$0] ?? now) }) { first, _ in first }
         state.taints[node.metadata.name] = current.isEmpty ? nil : current
     }

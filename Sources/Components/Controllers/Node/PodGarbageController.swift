@@ -81,7 +81,7 @@ package struct PodGarbageController: Controller {
 
     private static func isOutOfService(_ node: CoreV1.Node) -> Bool {
         node.spec.taints.contains { $0.key == Self.outOfServiceTaint }
-            && !node.status.conditions.contains { $0.type == "Ready" && $0.status == "True" }
+            && !node.status.conditions.contains { $0.type == .ready && $0.status == .true }
     }
 
     // MARK: Pods of nodes that are gone

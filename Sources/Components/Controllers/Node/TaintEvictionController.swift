@@ -27,7 +27,7 @@ package struct TaintEvictionController: Controller {
             .objects(CoreV1.Pod.self, indexes: [.nodeName]),
             Watch(CoreV1.Node.resource) { change, world in
                 func taints(_ object: Message?) -> [CoreV1.Taint] {
-                    object.map { CoreV1.Node(underlying: $0).spec.taints.filter { $0.effect == "NoExecute" } } ?? []
+                    object.map { CoreV1.Node(underlying: $0).spec.taints.filter { $0.effect == .noExecute } } ?? []
                 }
                 guard taints(change.old) != taints(change.new) else { return [] }
                 return world.list(CoreV1.Pod.self, by: .nodeName, change.metadata.name).map { ObjectKey($0.metadata) }
@@ -79,11 +79,11 @@ package struct TaintEvictionController: Controller {
 
     /// The pod's eviction time; nil when it may stay.
     private func evictionTime(_ pod: CoreV1.Pod, on node: CoreV1.Node, now: Instant) -> Instant? {
-        let taints = node.spec.taints.filter { $0.effect == "NoExecute" }
+        let taints = node.spec.taints.filter { $0.effect == .noExecute }
         guard !taints.isEmpty else { return nil }
         // After a gap in observation, the node first gets a grace period to report.
         let vigilant = self.monitor.watchingSince(now: now) + self.monitor.options.monitorGracePeriod
-        let binding = pod.condition("PodScheduled")?.lastTransitionTime ?? pod.metadata.creationTimestamp
+        let binding = pod.condition(.podScheduled)?.lastTransitionTime ?? pod.metadata.creationTimestamp
         let arrival = binding.instant.happened(by: now)
         return taints.compactMap { taint -> Instant? in
             // Of several tolerations the first one counts.

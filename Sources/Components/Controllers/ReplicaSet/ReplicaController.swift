@@ -133,22 +133,19 @@ package struct ReplicaController<Owner: ReplicaOwner>: Controller {
 }
 
 extension AppsV1.ReplicaSetStatus {
-    /// The type of the condition that says why there are not as many pods as there should be.
-    static let replicaFailure = "ReplicaFailure"
-
     /// Returns the status with the `ReplicaFailure` condition, or without it if there was no failure. An existing
     /// condition keeps its first message.
     fileprivate func noting(_ failure: String?, _ reason: String, now: Instant) -> AppsV1.ReplicaSetStatus {
         var status = self
         guard let failure else {
-            status.conditions.removeAll { $0.type == Self.replicaFailure }
+            status.conditions.removeAll { $0.type == .replicaFailure }
             return status
         }
-        guard !self.conditions.contains(where: { $0.type == Self.replicaFailure }) else { return self }
+        guard !self.conditions.contains(where: { $0.type == .replicaFailure }) else { return self }
         status.conditions.append(
             AppsV1.ReplicaSetCondition {
-                $0.type = Self.replicaFailure
-                $0.status = "True"
+                $0.type = .replicaFailure
+                $0.status = .true
                 $0.lastTransitionTime = MetaV1.Time(now)
                 $0.reason = reason
                 $0.message = failure

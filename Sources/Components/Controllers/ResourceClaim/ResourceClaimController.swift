@@ -136,6 +136,6 @@ package struct ResourceClaimController: Controller {
 extension CoreV1.Pod {
     /// True if none of the pod's containers runs or ever will.
     var isDoneWithClaims: Bool {
-        ["Succeeded", "Failed"].contains(self.status.phase) || (self.metadata.isDeleting && self.spec.nodeName.isEmpty)
+        [.succeeded, .failed].contains(self.status.phase) || (self.metadata.isDeleting && self.spec.nodeName.isEmpty)
     }
 }

@@ -12,8 +12,8 @@ struct ClaimRetention {
     init(_ set: AppsV1.StatefulSet) {
         self.set = set
         let policy = set.spec.persistentVolumeClaimRetentionPolicy
-        self.goWithSet = policy?.whenDeleted == "Delete"
-        self.goWithPod = policy?.whenScaled == "Delete"
+        self.goWithSet = policy?.whenDeleted == .delete
+        self.goWithPod = policy?.whenScaled == .delete
     }
 
     /// Returns the write that gives a PVC the owner that the policy calls for; nil if it has it or others manage it.

@@ -39,7 +39,7 @@ struct StatefulPods {
     /// The name of the current template's revision, as used in pod labels and the status.
     private var updateRevision: String { "\(self.set.metadata.name)-\(self.history.hash)" }
     private var currentRevision: String { self.set.status.currentRevision.nonEmpty ?? self.updateRevision }
-    private var isOrdered: Bool { self.set.spec.podManagementPolicy != "Parallel" }
+    private var isOrdered: Bool { self.set.spec.podManagementPolicy != .parallel }
     private var partition: Int { Int(self.set.spec.updateStrategy.rollingUpdate?.partition ?? 0) }
 
     /// The next writes: one pod at a time, unless the set does not care about order.
@@ -58,7 +58,7 @@ struct StatefulPods {
                 continue
             }
             // A claim that is deleted before its pod runs would keep the pod Pending forever.
-            if pod.isActive, pod.status.phase == "Pending" { writes += self.createClaims(number, claim) }
+            if pod.isActive, pod.status.phase == .pending { writes += self.createClaims(number, claim) }
             if self.isOrdered, !self.isAvailable(pod) { return writes }
         }
         let condemned = self.pods.keys.filter { !self.wanted.contains($0) }.sorted(by: >)
@@ -72,7 +72,7 @@ struct StatefulPods {
 
     /// Replaces the outdated pod with the highest ordinal. The next one follows once the replacement exists.
     private func update() -> [Write] {
-        guard self.set.spec.updateStrategy.type != "OnDelete" else { return [] }
+        guard self.set.spec.updateStrategy.type != .onDelete else { return [] }
         if let most = self.set.spec.updateStrategy.rollingUpdate?.maxUnavailable {
             return self.update(maxUnavailable: max(1, most.scaled(of: self.wanted.count, roundUp: false) ?? 1))
         }

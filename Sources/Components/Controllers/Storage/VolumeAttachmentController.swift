@@ -58,9 +58,9 @@ package struct VolumeAttachmentController: Controller {
         var writes = Self.detach(present, but: using)
         let driver = world.get(StorageV1.CSIDriver.self, ObjectKey(name: source.driver))
         guard driver?.spec.attachRequired ?? true else { return Reconciliation(writes) }
-        let running = Set(pods.filter { !["Succeeded", "Failed"].contains($0.status.phase) }.map(\.spec.nodeName))
+        let running = Set(pods.filter { ![.succeeded, .failed].contains($0.status.phase) }.map(\.spec.nodeName))
         let attached = Set(present.map(\.spec.nodeName))
-        let isShared = volume.spec.accessModes.contains { $0 == "ReadWriteMany" || $0 == "ReadOnlyMany" }
+        let isShared = volume.spec.accessModes.contains { $0 == .readWriteMany || $0 == .readOnlyMany }
         for node in running.subtracting(attached).sorted() {
             // A volume that only one node may have goes to the next node once it is detached.
             guard isShared || (attached.isEmpty && writes.isEmpty) else { break }

@@ -16,6 +16,6 @@ package struct VolumeProtectionController: Controller {
 
     package func reconcile(_ key: ObjectKey, _ world: borrowing World, now: Instant) -> Reconciliation {
         guard let volume = world.get(CoreV1.PersistentVolume.self, key) else { return Reconciliation() }
-        return .protecting(volume, by: Self.finalizer) { volume.status.phase == "Bound" }
+        return .protecting(volume, by: Self.finalizer) { volume.status.phase == .bound }
     }
 }

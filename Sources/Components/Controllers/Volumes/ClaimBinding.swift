@@ -95,9 +95,9 @@ struct ClaimBinding {
     private func pending(_ note: EventNote? = nil) -> Reconciliation {
         var result = Reconciliation()
         result.events = note.map { [$0] } ?? []
-        if self.claim.status.phase != "Pending" {
+        if self.claim.status.phase != .pending {
             var claim = self.claim
-            claim.status.phase = "Pending"
+            claim.status.phase = .pending
             result.writes = [.updateStatus(claim)]
         }
         return result
@@ -134,10 +134,10 @@ struct ClaimBinding {
         }
         if reference.uid.isEmpty { return self.bind(to: volume) }
         var claim = self.claim
-        claim.status.phase = "Bound"
+        claim.status.phase = .bound
         claim.status.accessModes = volume.spec.accessModes
         // A volume that has grown, or has other attributes, is the resizer's to report.
-        if self.claim.status.phase != "Bound" {
+        if self.claim.status.phase != .bound {
             claim.status.capacity = volume.spec.capacity
             claim.status.currentVolumeAttributesClassName = volume.spec.volumeAttributesClassName
         }
@@ -145,9 +145,9 @@ struct ClaimBinding {
     }
 
     private func lost(_ reason: String, _ text: String) -> Reconciliation {
-        guard self.claim.status.phase != "Lost" else { return Reconciliation() }
+        guard self.claim.status.phase != .lost else { return Reconciliation() }
         var claim = self.claim
-        claim.status.phase = "Lost"
+        claim.status.phase = .lost
         claim.status.accessModes = []
         claim.status.capacity = [:]
         var result = Reconciliation([.updateStatus(claim)])

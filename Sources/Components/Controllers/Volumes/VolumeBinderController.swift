@@ -29,7 +29,7 @@ package struct VolumeBinderController: Controller {
             Watch(CoreV1.PersistentVolume.resource) { change, world in
                 var work: [Key] = [.volume(ObjectKey(name: change.metadata.name))]
                 for claim in world.list(CoreV1.PersistentVolumeClaim.self) {
-                    let isWaiting = claim.spec.volumeName.isEmpty || claim.status.phase != "Bound"
+                    let isWaiting = claim.spec.volumeName.isEmpty || claim.status.phase != .bound
                     let isConcerned = isWaiting || claim.spec.volumeName == change.metadata.name
                     if isConcerned { work.append(.claim(ObjectKey(claim.metadata))) }
                 }

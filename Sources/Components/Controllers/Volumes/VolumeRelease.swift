@@ -10,12 +10,12 @@ struct VolumeRelease {
     let now: Instant
 
     func reconcile(_ world: borrowing World) -> Reconciliation {
-        guard let reference = self.volume.spec.claimRef, !reference.uid.isEmpty else { return self.phase("Available") }
+        guard let reference = self.volume.spec.claimRef, !reference.uid.isEmpty else { return self.phase(.available) }
         let key = ObjectKey(namespace: reference.namespace, name: reference.name)
         guard let claim = world.get(CoreV1.PersistentVolumeClaim.self, key), claim.metadata.uid == reference.uid else {
             return self.release()
         }
-        if claim.spec.volumeName == self.volume.metadata.name { return self.phase("Bound") }
+        if claim.spec.volumeName == self.volume.metadata.name { return self.phase(.bound) }
         // The PVC's side of the binding is about to be written.
         guard !claim.spec.volumeName.isEmpty else { return Reconciliation() }
         return self.isBoundByController ? self.unbind() : self.release()
@@ -38,19 +38,19 @@ struct VolumeRelease {
         let policy = self.volume.spec.persistentVolumeReclaimPolicy
         // The provisioner that created the volume also deletes it.
         let isOthers = self.volume.metadata.annotations[VolumeAnnotation.provisionedBy] != nil
-        guard policy == "Delete", !isOthers, self.volume.status.phase == "Released" else {
-            if self.volume.status.phase == "Failed" { return Reconciliation() }
-            return self.phase("Released")
+        guard policy == .delete, !isOthers, self.volume.status.phase == .released else {
+            if self.volume.status.phase == .failed { return Reconciliation() }
+            return self.phase(.released)
         }
         let text =
             "error getting deleter volume plugin for volume \"\(self.volume.metadata.name)\": no deletable volume "
             + "plugin matched"
-        var result = self.phase("Failed", message: text)
+        var result = self.phase(.failed, message: text)
         result.events = [EventNote(object: self.volume, type: .warning, reason: "VolumeFailedDelete", message: text)]
         return result
     }
 
-    private func phase(_ phase: String, message: String = "") -> Reconciliation {
+    private func phase(_ phase: CoreV1.PersistentVolumePhase, message: String = "") -> Reconciliation {
         guard self.volume.status.phase != phase || self.volume.status.message != message else {
             return Reconciliation()
         }

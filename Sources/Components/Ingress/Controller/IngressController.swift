@@ -34,7 +34,7 @@ package struct IngressController: Sendable {
         head.onChange { _, _ in wakeup.signal() }
         informers.watch(NetworkingV1.Ingress.self, signalling: wakeup) { _, _ in }
         informers.watch(APIExtensionsV1.CustomResourceDefinition.self, signalling: wakeup) { definition, kept in
-            guard definition.spec.group == GatewayKind.group, definition.isTrue("Established") else { return }
+            guard definition.spec.group == GatewayKind.group, definition.isTrue(.established) else { return }
             kept.spec.versions = definition.spec.versions.filter(\.served).map { version in
                 APIExtensionsV1.CustomResourceDefinitionVersion { $0.name = version.name }
             }

@@ -74,7 +74,7 @@ struct RoutingReconciler {
         }
         informers.watch(CoreV1.Node.self, signalling: wakeup) { node, kept in
             (kept.metadata.labels, kept.status.addresses) = (node.metadata.labels, node.status.addresses)
-            kept.status.conditions = node.status.conditions.filter { $0.type == "Ready" }.map { ready in
+            kept.status.conditions = node.status.conditions.filter { $0.type == .ready }.map { ready in
                 CoreV1.NodeCondition { ($0.type, $0.status) = (ready.type, ready.status) }
             }
         }

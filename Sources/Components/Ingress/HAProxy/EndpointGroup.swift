@@ -26,7 +26,7 @@ struct EndpointGroup: Sendable {
                 ranks[(isReady ? 0 : 2) + (address.isIPv4 ? 0 : 1)].append(address)
             }
             guard let rank = ranks.firstIndex(where: { !$0.isEmpty }) else { continue }
-            for port in slice.ports where port.protocol ?? "TCP" == "TCP" {
+            for port in slice.ports where port.protocol ?? .tcp == .tcp {
                 guard let number = port.port, (1...65_535).contains(number) else { continue }
                 let name = port.name ?? ""
                 if rank < best[name]?.rank ?? .max { best[name] = (rank, []) }

@@ -55,11 +55,11 @@ struct ClusterTranslation: Sendable {
     private static func addresses(in world: World, of selector: LabelSelector) -> [String] {
         let serving = world.list(CoreV1.Node.self).filter { selector.matches($0.metadata.labels) }
         let ready = serving.map(\.status).filter { status in
-            status.conditions.contains { $0.type == "Ready" && $0.status == "True" }
+            status.conditions.contains { $0.type == .ready && $0.status == .true }
         }
         let all = ready.flatMap { status in
-            let external = status.addresses.filter { $0.type == "ExternalIP" }
-            return external.isEmpty ? status.addresses.filter { $0.type == "InternalIP" } : external
+            let external = status.addresses.filter { $0.type == .externalIP }
+            return external.isEmpty ? status.addresses.filter { $0.type == .internalIP } : external
         }
         return all.compactMap { IPAddress($0.address)?.description }.reduce(into: []) { addresses, address in
             if addresses.count < 16, !addresses.contains(address) { addresses.append(address) }

@@ -24,13 +24,13 @@ enum IngressPath {
         at field: String
     ) throws(FieldProblem) -> (match: RoutingRule.Path, rewrite: [RoutingAction.Filter]) {
         try TableBuilder.check(path: path.path, at: field)
-        let suffix = path.pathType == "Exact" ? nil : Self.prefixSuffixes.first { path.path.hasSuffix($0.0) }
+        let suffix = path.pathType == .exact ? nil : Self.prefixSuffixes.first { path.path.hasSuffix($0.0) }
         let text = String(path.path.dropLast(suffix?.0.count ?? 0))
-        let mayBeExpression = suffix != nil || annotations.usesRegex || path.pathType == "ImplementationSpecific"
+        let mayBeExpression = suffix != nil || annotations.usesRegex || path.pathType == .implementationSpecific
         guard !text.contains(where: (mayBeExpression ? Self.metacharacters : "*[]{}|^?\\").contains) else {
             throw .unsupported(field, "regular expressions and wildcards are not supported: \(path.path)")
         }
-        let match = path.pathType == "Exact" ? RoutingRule.Path.exact(text) : .init(prefix: text)
+        let match = path.pathType == .exact ? RoutingRule.Path.exact(text) : .init(prefix: text)
         guard let target = annotations.rewriteTarget else { return (match, []) }
         let keepsRest = suffix?.1.map { target.hasSuffix("/" + $0) } ?? false
         let start = keepsRest ? String(target.dropLast(2)) : target

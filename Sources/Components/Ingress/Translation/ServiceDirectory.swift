@@ -17,8 +17,8 @@ struct ServiceDirectory {
     init(_ world: World) {
         for service in world.list(CoreV1.Service.self) {
             let (key, isAtNodes) = (ObjectKey(service.metadata), BalancerAddressSource(of: service) == .nodes)
-            var ports = Ports(isExternalName: service.spec.type == "ExternalName")
-            for port in service.spec.ports where ["", "TCP"].contains(port.protocol) {
+            var ports = Ports(isExternalName: service.spec.type == .externalName)
+            for port in service.spec.ports where [.unset, .tcp].contains(port.protocol) {
                 var backend = ServiceBackend(namespace: key.namespace, name: key.name, port: port.name)
                 switch port.appProtocol?.lowercased() {
                 case "kubernetes.io/h2c", "h2c", "grpc": backend.scheme = .h2c

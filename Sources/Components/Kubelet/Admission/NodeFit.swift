@@ -10,7 +10,7 @@ struct NodeFit {
 
     /// The reason to reject a pod; nil when it is admitted. Critical pods are admitted however few resources are left.
     func refusal(of pod: CoreV1.Pod) -> PodEnd? {
-        if let name = pod.spec.os?.name, name != "linux" {
+        if let name = pod.spec.os?.name, name != .linux {
             return .rejection("PodOSNotSupported", "Failed to admit pod as the OS field doesn't match node OS")
         }
         if !EvictionRanking.isCritical(pod), let shortage = self.shortage(for: pod) { return shortage }
@@ -23,7 +23,7 @@ struct NodeFit {
             return Self.refusal("NodePorts", "node(s) didn't have free ports for the requested pod ports")
         }
         let isTolerated = self.node.spec.taints.allSatisfy { taint in
-            taint.effect != "NoExecute" || pod.spec.tolerations.contains { $0.tolerates(taint) }
+            taint.effect != .noExecute || pod.spec.tolerations.contains { $0.tolerates(taint) }
         }
         if !isTolerated, !StaticPod.isStatic(pod) {
             return Self.refusal("TaintToleration", "node(s) had taints that the pod didn't tolerate")
@@ -71,7 +71,7 @@ struct NodeFit {
 
     private struct HostPort {
         var address: String
-        var `protocol`: String
+        var `protocol`: CoreV1.PortProtocol
         var number: Int32
 
         func conflicts(with other: HostPort) -> Bool {
@@ -84,7 +84,7 @@ struct NodeFit {
         pod.spec.containers.flatMap(\.ports).filter { $0.hostPort > 0 }.map { port in
             HostPort(
                 address: port.hostIP.isEmpty ? "0.0.0.0" : port.hostIP,
-                protocol: port.protocol.isEmpty ? "TCP" : port.protocol,
+                protocol: port.protocol.isEmpty ? .tcp : port.protocol,
                 number: port.hostPort
             )
         }

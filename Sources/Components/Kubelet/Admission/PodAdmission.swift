@@ -35,7 +35,7 @@ struct PodAdmission: Sendable {
     /// Resize admission of a pod that the node runs.
     func answer(toResizeOf pod: CoreV1.Pod, beside others: [CoreV1.Pod]) async -> PodResize.Admission {
         // A container's number of exclusive CPUs cannot change.
-        if self.resources?.cpus != nil, QualityOfService.of(pod.spec) == .guaranteed { return .infeasible }
+        if self.resources?.cpus != nil, CoreV1.PodQOSClass.of(pod.spec) == .guaranteed { return .infeasible }
         guard let node = try? await self.cluster.node(self.context.node.name) else { return .deferred }
         return NodeFit(node: node, others: others).answer(toResizeOf: pod)
     }
@@ -55,10 +55,10 @@ struct PodAdmission: Sendable {
         }
         guard !pressures.isEmpty, !EvictionRanking.isCritical(pod) else { return nil }
         if pressures == [.memory] {
-            if QualityOfService.of(pod.spec) != .bestEffort { return nil }
+            if CoreV1.PodQOSClass.of(pod.spec) != .bestEffort { return nil }
             let taint = CoreV1.Taint {
                 $0.key = "node.kubernetes.io/memory-pressure"
-                $0.effect = "NoSchedule"
+                $0.effect = .noSchedule
             }
             if pod.spec.tolerations.contains(where: { $0.tolerates(taint) }) { return nil }
         }

@@ -82,7 +82,7 @@ struct CSIMounter: Sendable {
                 let ownership = VolumeOwnership(
                     group: UInt32(clamping: group),
                     isReadOnly: volume.isReadOnly,
-                    onlyOnMismatch: pod.spec.securityContext?.fsGroupChangePolicy == "OnRootMismatch"
+                    onlyOnMismatch: pod.spec.securityContext?.fsGroupChangePolicy == .onRootMismatch
                 )
                 try await FileThreads.run {
                     try ownership.apply(to: target)
@@ -123,8 +123,8 @@ struct CSIMounter: Sendable {
 
     private static func check(_ volume: CSIVolume, _ description: StorageV1.CSIDriver?) throws(OperationError) {
         let given = description?.spec.volumeLifecycleModes ?? []
-        let modes = given.isEmpty ? ["Persistent"] : given
-        let wanted = volume.isEphemeral ? "Ephemeral" : "Persistent"
+        let modes = given.isEmpty ? [.persistent] : given
+        let wanted: StorageV1.VolumeLifecycleMode = volume.isEphemeral ? .ephemeral : .persistent
         guard !modes.contains(wanted) else { return }
         let list = modes.map { "\"\($0)\"" }.joined(separator: " ")
         throw OperationError(
@@ -215,9 +215,9 @@ struct CSIMounter: Sendable {
     ) -> Int64? {
         guard let group = pod.spec.securityContext?.fsGroup, !volume.isReadOnly else { return nil }
         switch description?.spec.fsGroupPolicy {
-        case "None": return nil
-        case "File": return group
-        default: return !volume.fsType.isEmpty && volume.accessModes.contains("ReadWriteOnce") ? group : nil
+        case .noneValue: return nil
+        case .file: return group
+        default: return !volume.fsType.isEmpty && volume.accessModes.contains(.readWriteOnce) ? group : nil
         }
     }
 

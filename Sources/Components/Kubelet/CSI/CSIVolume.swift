@@ -21,7 +21,7 @@ struct CSIVolume: Hashable, Sendable {
     var isEphemeral = false
     var attributes: [String: String] = [:]
     var mountOptions: [String] = []
-    var accessModes: [String] = ["ReadWriteOnce"]
+    var accessModes: [CoreV1.PersistentVolumeAccessMode] = [.readWriteOnce]
     var stageSecret: SecretName?
     var publishSecret: SecretName?
     var expandSecret: SecretName?
@@ -37,7 +37,7 @@ struct CSIVolume: Hashable, Sendable {
         self.name = volume.metadata.name
         self.fsType = source.fsType
         self.isReadOnly = source.readOnly || isReadOnly
-        self.isBlock = volume.spec.volumeMode == "Block"
+        self.isBlock = volume.spec.volumeMode == .block
         self.attributes = source.volumeAttributes
         self.mountOptions = volume.spec.mountOptions
         self.accessModes = volume.spec.accessModes
@@ -85,9 +85,9 @@ struct CSIVolume: Hashable, Sendable {
     /// - Parameter distinguishes: true if the driver distinguishes a single writer on a node from several.
     private func accessMode(distinguishes: Bool) -> CSI.VolumeCapability.AccessMode.Mode {
         switch self.accessModes.first {
-        case "ReadWriteMany": .multiNodeMultiWriter
-        case "ReadOnlyMany": .multiNodeReaderOnly
-        case "ReadWriteOncePod": distinguishes ? .singleNodeSingleWriter : .singleNodeWriter
+        case .readWriteMany: .multiNodeMultiWriter
+        case .readOnlyMany: .multiNodeReaderOnly
+        case .readWriteOncePod: distinguishes ? .singleNodeSingleWriter : .singleNodeWriter
         default: distinguishes ? .singleNodeMultiWriter : .singleNodeWriter
         }
     }

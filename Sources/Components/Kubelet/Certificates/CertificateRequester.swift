@@ -13,7 +13,7 @@ struct CertificateRequester: Sendable {
         case serving = "kubernetes.io/kubelet-serving"
 
         /// The certificate's key usages. (Elliptic curve keys do no key encipherment.)
-        var usages: [String] { ["digital signature", self == .client ? "client auth" : "server auth"] }
+        var usages: [CertificatesV1.KeyUsage] { [.digitalSignature, self == .client ? .clientAuth : .serverAuth] }
     }
 
     /// The request was denied, or its signer failed it. Neither decision can be changed.
@@ -49,8 +49,8 @@ struct CertificateRequester: Sendable {
             guard current.metadata.uid == request.metadata.uid else {
                 throw OperationError("csr \"\(request.metadata.name)\" changed UIDs")
             }
-            for condition in current.status.conditions where ["Denied", "Failed"].contains(condition.type) {
-                let words = condition.type == "Denied" ? "is denied" : "failed"
+            for condition in current.status.conditions where [.denied, .failed].contains(condition.type) {
+                let words = condition.type == .denied ? "is denied" : "failed"
                 let details = "reason: \(condition.reason), message: \(condition.message)"
                 throw Refusal(description: "certificate signing request \(words), \(details)")
             }

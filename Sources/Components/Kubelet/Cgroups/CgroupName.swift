@@ -24,16 +24,16 @@ struct CgroupName: Hashable, Sendable, CustomStringConvertible {
 
     /// The group of a pod.
     static func pod(_ pod: CoreV1.Pod, _ configuration: Kubelet.Configuration) -> CgroupName {
-        Self.pods(configuration).quality(QualityOfService.of(pod.spec)).pod(uid: pod.metadata.uid)
+        Self.pods(configuration).quality(CoreV1.PodQOSClass.of(pod.spec)).pod(uid: pod.metadata.uid)
     }
 
     /// Returns the cgroup for a QoS class, given that this is the cgroup of all pods. Guaranteed pods have no cgroup
     /// for their class: they lie directly in this one.
-    func quality(_ quality: QualityOfService) -> CgroupName {
+    func quality(_ quality: CoreV1.PodQOSClass) -> CgroupName {
         switch quality {
-        case .guaranteed: self
         case .burstable: self.below("burstable")
         case .bestEffort: self.below("besteffort")
+        default: self
         }
     }
 

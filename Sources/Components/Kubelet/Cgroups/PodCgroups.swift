@@ -75,7 +75,7 @@ final class PodCgroups: Sendable {
 
     /// Adds a Burstable pod's CPU request to the weight of the Burstable cgroup.
     func admit(_ pod: CoreV1.Pod) async {
-        guard QualityOfService.of(pod.spec) == .burstable else { return }
+        guard CoreV1.PodQOSClass.of(pod.spec) == .burstable else { return }
         let request = PodResources.requests(of: pod.spec)["cpu"]?.milliValue ?? 0
         let milliCPU = min(request, ContainerResources.milliCPUMax)
         let old = self.demands.withLock { $0.updateValue(milliCPU, forKey: pod.metadata.uid) }
@@ -117,7 +117,7 @@ final class PodCgroups: Sendable {
 
     /// Removes the cgroups of pods that the kubelet no longer knows.
     func removeAll(but isKnown: (String) -> Bool) async {
-        let classes = QualityOfService.allCases.map(self.pods.quality)
+        let classes = [.guaranteed, .burstable, .bestEffort].map(self.pods.quality)
         for group in classes {
             for name in await self.writer.directories(in: group).sorted() {
                 guard let uid = CgroupName.podUID(ofDirectory: name, self.configuration.cgroupDriver), !isKnown(uid)

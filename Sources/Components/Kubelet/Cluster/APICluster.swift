@@ -70,7 +70,7 @@ final class APICluster: PodCluster {
         }
         try pod.checkOwnership(of: claim)
         let volume = claim.spec.volumeName
-        guard claim.status.phase == "Bound", !volume.isEmpty else {
+        guard claim.status.phase == .bound, !volume.isEmpty else {
             throw OperationError("PersistentVolumeClaim is not bound: \"\(namespace)/\(name)\"")
         }
         let persistent: CoreV1.PersistentVolume? = try await Self.ifFound { try await self.client.get(name: volume) }

@@ -60,7 +60,7 @@ struct ContainerConfigBuilder {
         config.stdin = self.container.stdin
         config.stdinOnce = self.container.stdinOnce
         config.tty = self.container.tty
-        let quality = QualityOfService.of(self.pod.spec)
+        let quality = CoreV1.PodQOSClass.of(self.pod.spec)
         config.linux.resources = ContainerResources.make(
             self.container,
             quality: quality,
@@ -98,7 +98,7 @@ struct ContainerConfigBuilder {
             KubernetesLabel.restartCount: "\(self.request.restartCount)",
             KubernetesLabel.terminationMessagePath: Self.terminationMessagePath(self.container),
             KubernetesLabel.terminationMessagePolicy: self.container.terminationMessagePolicy.isEmpty
-                ? "File" : self.container.terminationMessagePolicy,
+                ? CoreV1.TerminationMessagePolicy.file.rawValue : self.container.terminationMessagePolicy.rawValue,
         ]
         if let grace = self.pod.spec.terminationGracePeriodSeconds {
             annotations[KubernetesLabel.terminationGracePeriod] = "\(grace)"

@@ -88,11 +88,11 @@ struct ContainerFiles {
         mount.containerPath = path.hasPrefix("/") ? path : "/\(path)"
         mount.readonly = volumeMount.readOnly || self.isAlwaysReadOnly(volumeMount.name)
         switch volumeMount.mountPropagation {
-        case "HostToContainer": mount.propagation = .propagationHostToContainer
-        case "Bidirectional": mount.propagation = .propagationBidirectional
+        case .hostToContainer: mount.propagation = .propagationHostToContainer
+        case .bidirectional: mount.propagation = .propagationBidirectional
         default: mount.propagation = .propagationPrivate
         }
-        mount.recursiveReadOnly = volumeMount.readOnly && volumeMount.recursiveReadOnly == "Enabled"
+        mount.recursiveReadOnly = volumeMount.readOnly && volumeMount.recursiveReadOnly == .enabled
         return mount
     }
 

@@ -12,7 +12,7 @@ enum ContainerResources {
 
     static func make(
         _ container: CoreV1.Container,
-        quality: QualityOfService,
+        quality: CoreV1.PodQOSClass,
         node: NodeFacts,
         enforcesCPULimits: Bool = true
     ) -> CRI.LinuxContainerResources {

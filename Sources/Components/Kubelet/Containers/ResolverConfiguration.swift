@@ -38,8 +38,8 @@ struct ResolverConfiguration: Hashable, Sendable {
         var result = ResolverConfiguration()
         let isClusterFirst: Bool
         switch spec.dnsPolicy {
-        case "None", "Default": isClusterFirst = false
-        case "ClusterFirstWithHostNet": isClusterFirst = true
+        case .noneValue, .default: isClusterFirst = false
+        case .clusterFirstWithHostNet: isClusterFirst = true
         default: isClusterFirst = !spec.hostNetwork
         }
         if isClusterFirst, !clusterDNS.isEmpty {
@@ -48,7 +48,7 @@ struct ResolverConfiguration: Hashable, Sendable {
             result.servers = clusterDNS
             result.searches = own + host.searches.filter { !own.contains($0) }
             result.options = ["ndots:5"]
-        } else if spec.dnsPolicy != "None" {
+        } else if spec.dnsPolicy != .noneValue {
             result = host
         }
         if let wishes = spec.dnsConfig { result.add(wishes) }

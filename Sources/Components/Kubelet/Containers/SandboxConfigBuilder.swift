@@ -66,8 +66,8 @@ struct SandboxConfigBuilder {
                 $0.hostPort = port.hostPort
                 $0.hostIp = port.hostIP
                 switch port.protocol {
-                case "UDP": $0.protocol = .udp
-                case "SCTP": $0.protocol = .sctp
+                case .udp: $0.protocol = .udp
+                case .sctp: $0.protocol = .sctp
                 default: $0.protocol = .tcp
                 }
             }

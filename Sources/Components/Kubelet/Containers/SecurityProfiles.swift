@@ -19,7 +19,7 @@ enum SecurityProfiles {
         below directory: String
     ) throws(StartFailure) -> String? {
         let profile = container.securityContext?.seccompProfile ?? spec.securityContext?.seccompProfile
-        guard let profile, profile.type == "Localhost" else { return nil }
+        guard let profile, profile.type == .localhost else { return nil }
         guard let name = profile.localhostProfile, !name.isEmpty else {
             throw StartFailure(.config, "localhostProfile must be set if seccompProfile type is Localhost.")
         }
@@ -32,7 +32,7 @@ enum SecurityProfiles {
     /// - Parameter filtersAll: true if the runtime's default profile applies when none is specified; otherwise the
     ///   container is unconfined, as in Kubernetes.
     static func seccomp(_ profile: CoreV1.SeccompProfile?, filtersAll: Bool = false) -> CRI.SecurityProfile {
-        let usual = filtersAll ? "RuntimeDefault" : "Unconfined"
+        let usual: CoreV1.ProfileType = filtersAll ? .runtimeDefault : .unconfined
         return Self.profile(type: profile?.type ?? usual, local: profile?.localhostProfile)
     }
 
@@ -41,11 +41,11 @@ enum SecurityProfiles {
         profile.map { Self.profile(type: $0.type, local: $0.localhostProfile) }
     }
 
-    private static func profile(type: String, local: String?) -> CRI.SecurityProfile {
+    private static func profile(type: CoreV1.ProfileType, local: String?) -> CRI.SecurityProfile {
         CRI.SecurityProfile {
             switch type {
-            case "RuntimeDefault": $0.profileType = .runtimeDefault
-            case "Localhost":
+            case .runtimeDefault: $0.profileType = .runtimeDefault
+            case .localhost:
                 $0.profileType = .localhost
                 $0.localhostRef = local ?? ""
             default: $0.profileType = .unconfined
@@ -83,7 +83,7 @@ enum SecurityProfiles {
             context.runAsGroup = CRI.Int64Value { $0.value = group }
         }
         context.supplementalGroups = (pod?.supplementalGroups ?? []) + (pod?.fsGroup.map { [$0] } ?? [])
-        if pod?.supplementalGroupsPolicy == "Strict" { context.supplementalGroupsPolicy = .strict }
+        if pod?.supplementalGroupsPolicy == .strict { context.supplementalGroupsPolicy = .strict }
         if let capabilities = own?.capabilities {
             context.capabilities.addCapabilities = capabilities.add
             context.capabilities.dropCapabilities = capabilities.drop
@@ -91,7 +91,7 @@ enum SecurityProfiles {
         context.seccomp = Self.seccomp(own?.seccompProfile ?? pod?.seccompProfile, filtersAll: filtersAll)
         if let appArmor = Self.appArmor(own?.appArmorProfile ?? pod?.appArmorProfile) { context.apparmor = appArmor }
         if let labels = own?.seLinuxOptions ?? pod?.seLinuxOptions { context.selinuxOptions = Self.labels(labels) }
-        if !context.privileged, own?.procMount != "Unmasked" {
+        if !context.privileged, own?.procMount != .unmasked {
             context.maskedPaths = Self.maskedPaths
             context.readonlyPaths = Self.readOnlyPaths
         }

@@ -32,7 +32,7 @@ enum ServiceVariables {
             variables.append(("\(prefix)_SERVICE_PORT_\(Self.variableName(port.name))", "\(port.port)"))
         }
         for (index, port) in ports.enumerated() {
-            let transport = port.protocol.isEmpty ? "TCP" : port.protocol
+            let transport = (port.protocol.isEmpty ? .tcp : port.protocol).rawValue
             let url = "\(transport.lowercased())://\(host):\(port.port)"
             if index == 0 { variables.append(("\(prefix)_PORT", url)) }
             let portPrefix = "\(prefix)_PORT_\(port.port)_\(transport.uppercased())"

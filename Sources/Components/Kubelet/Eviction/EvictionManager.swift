@@ -75,7 +75,7 @@ struct EvictionManager: Sendable {
 
     private func isOver(uid: String) -> Bool {
         guard let pod = self.pods.pod(uid: uid) else { return true }
-        return ["Succeeded", "Failed"].contains(pod.status.phase)
+        return [.succeeded, .failed].contains(pod.status.phase)
     }
 
     // MARK: Shortage

@@ -26,7 +26,7 @@ struct EvictionRanking {
     private static let systemPriority: Int32 = 2_000_000_000
 
     private static func isOver(_ pod: CoreV1.Pod) -> Bool {
-        ["Succeeded", "Failed"].contains(pod.status.phase) || pod.metadata.deletionTimestamp != nil
+        [.succeeded, .failed].contains(pod.status.phase) || pod.metadata.deletionTimestamp != nil
     }
 
     /// A pod's sort key. Its fields are compared in order, and the pod with the smaller key is evicted first.

@@ -35,7 +35,7 @@ struct PodUsageReader: Sendable {
         let logs = await Self.measure(paths.logs)
         usage.logBytes = logs.bytes
         usage.inodes += logs.inodes
-        for volume in pod.spec.volumes where volume.volumeSource.emptyDir.map({ $0.medium != "Memory" }) ?? false {
+        for volume in pod.spec.volumes where volume.volumeSource.emptyDir.map({ $0.medium != .memory }) ?? false {
             let files = await Self.measure(paths.volume(volume.name, plugin: "empty-dir"))
             usage.emptyDirBytes[volume.name] = files.bytes
             usage.inodes += files.inodes

@@ -13,7 +13,7 @@ enum StorageLimits {
 
     /// The size that an emptyDir volume on the disk may have.
     static func limitedEmptyDir(_ volume: CoreV1.Volume) -> Quantity? {
-        guard let source = volume.volumeSource.emptyDir, source.medium != "Memory" else { return nil }
+        guard let source = volume.volumeSource.emptyDir, source.medium != .memory else { return nil }
         guard let limit = source.sizeLimit?.amount, limit > .zero else { return nil }
         return limit
     }

@@ -105,7 +105,7 @@ struct NodeReporter: Sendable {
     }
 
     private static func isReady(_ status: CoreV1.NodeStatus) -> Bool {
-        status.conditions.contains { $0.type == "Ready" && $0.status == "True" }
+        status.conditions.contains { $0.type == .ready && $0.status == .true }
     }
 
     private func announce(_ node: CoreV1.Node, isReady: Bool) {

@@ -89,8 +89,8 @@ struct NodeStatusBuilder {
         }
         if !self.configuration.hasCloudProvider || (previous.addresses.isEmpty && self.providedIPs != nil) {
             status.addresses =
-                self.configuration.nodeIPs.map { Self.address("InternalIP", $0) }
-                + [Self.address("Hostname", self.configuration.nodeName)]
+                self.configuration.nodeIPs.map { Self.address(.internalIP, $0) }
+                + [Self.address(.hostname, self.configuration.nodeName)]
         }
         status.daemonEndpoints.kubeletEndpoint.port = Int32(clamping: self.port)
         status.nodeInfo = self.info
@@ -111,7 +111,7 @@ struct NodeStatusBuilder {
         }
     }
 
-    private static func address(_ type: String, _ address: String) -> CoreV1.NodeAddress {
+    private static func address(_ type: CoreV1.NodeAddressType, _ address: String) -> CoreV1.NodeAddress {
         CoreV1.NodeAddress {
             $0.type = type
             $0.address = address
@@ -179,17 +179,22 @@ struct NodeStatusBuilder {
         var wanted = NodePressure.allCases.map { pressure in
             let isPresent = self.pressures.contains(pressure)
             let (reason, message) = pressure.words(isUnderPressure: isPresent)
-            return Self.condition(pressure.rawValue, isTrue: isPresent, reason: reason, message: message)
+            return Self.condition(
+                .init(rawValue: pressure.rawValue),
+                isTrue: isPresent,
+                reason: reason,
+                message: message
+            )
         }
         let problems = [self.runtimeProblem, self.isShuttingDown ? "node is shutting down" : nil].compactMap(\.self)
         if !problems.isEmpty {
             let list = problems.joined(separator: ", ")
             let text = problems.count == 1 ? list : "[\(list)]"
-            wanted.append(Self.condition("Ready", isTrue: false, reason: "KubeletNotReady", message: text))
+            wanted.append(Self.condition(.ready, isTrue: false, reason: "KubeletNotReady", message: text))
         } else {
             wanted.append(
                 Self.condition(
-                    "Ready",
+                    .ready,
                     isTrue: true,
                     reason: "KubeletReady",
                     message: "kubelet is posting ready status"
@@ -207,14 +212,14 @@ struct NodeStatusBuilder {
     }
 
     private static func condition(
-        _ type: String,
+        _ type: CoreV1.NodeConditionType,
         isTrue: Bool,
         reason: String,
         message: String
     ) -> CoreV1.NodeCondition {
         CoreV1.NodeCondition {
             $0.type = type
-            $0.status = isTrue ? "True" : "False"
+            $0.status = isTrue ? .true : .false
             $0.reason = reason
             $0.message = message
         }

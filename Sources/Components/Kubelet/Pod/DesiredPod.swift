@@ -9,7 +9,7 @@ struct DesiredPod: Sendable {
     let containers: [CoreV1.Container]
     let ephemeralContainers: [CoreV1.Container]
     let imageVolumes: [CoreV1.Container]
-    let restartPolicy: String
+    let restartPolicy: CoreV1.RestartPolicy
     /// The downward API values that the pod's volumes should contain.
     let volumeTexts: [String?]
 
@@ -21,7 +21,7 @@ struct DesiredPod: Sendable {
         self.ephemeralContainers = spec.ephemeralContainers.map(\.container)
         self.imageVolumes = spec.imageVolumes
         self.volumeTexts = PodFields(pod: pod, node: node, podIPs: []).volumeTexts
-        self.restartPolicy = spec.restartPolicy.isEmpty ? "Always" : spec.restartPolicy
+        self.restartPolicy = spec.restartPolicy.isEmpty ? .always : spec.restartPolicy
     }
 
     /// The termination grace period: that of the deletion, or else that of the spec. At least a second.

@@ -99,11 +99,11 @@ struct ImagePull: Hashable, Sendable {
             let text = "Failed to inspect image \"\(container.image)\": \(error)"
             actions.append(self.warning(reason: "InspectFailed", message: text))
             self.fail(WaitingReason("ImageInspectError", text), of: container, now: now, into: &actions)
-        case .success(let found?) where container.imagePullPolicy != "Always":
+        case .success(let found?) where container.imagePullPolicy != .always:
             self.state = .present(reference: found.reference)
             let text = "Container image \"\(container.image)\" already present on machine"
             actions.append(.event(.normal("Pulled", text, fieldPath: self.fieldPath)))
-        case .success where container.imagePullPolicy == "Never":
+        case .success where container.imagePullPolicy == .never:
             let text = "Container image \"\(container.image)\" is not present with pull policy of Never"
             actions.append(self.warning(reason: "ErrImageNeverPull", message: text))
             self.fail(WaitingReason("ErrImageNeverPull", text), of: container, now: now, into: &actions)
@@ -176,7 +176,7 @@ struct ImagePull: Hashable, Sendable {
             retryAt: self.backOff.retry(after: now) ?? now,
             backOffShownAt: reason.reason == "ErrImagePull" ? now + Self.pullErrorShown : nil
         )
-        let mayAppear = container.imagePullPolicy != "Always" && reason.reason != "InvalidImageName"
+        let mayAppear = container.imagePullPolicy != .always && reason.reason != "InvalidImageName"
         self.state = .failed(failure, mayAppear ? .due(now + Self.recheckInterval) : .never)
         actions.append(self.warning(reason: "Failed", message: "Error: \(reason.reason)"))
     }

@@ -60,7 +60,7 @@ struct PodContainers: Sendable {
     /// Adds the containers that are new in the spec.
     private mutating func track(_ desired: DesiredPod) {
         for container in desired.initContainers {
-            self.track(container.name, as: container.restartPolicy == "Always" ? .sidecar : .initial)
+            self.track(container.name, as: container.restartPolicy == .always ? .sidecar : .initial)
         }
         for container in desired.containers { self.track(container.name, as: .main) }
         for container in desired.ephemeralContainers { self.track(container.name, as: .ephemeral) }
@@ -329,7 +329,7 @@ struct PodContainers: Sendable {
                 return nil
             }
             if let kind = track.probes?.deadly, track.probes?.containerID == latest.id {
-                let restarts = track.role == .sidecar || facts.desired.restartPolicy != "Never"
+                let restarts = track.role == .sidecar || facts.desired.restartPolicy != .never
                 var text = "Container \(container.name) failed \(kind.rawValue.lowercased()) probe"
                 if restarts { text += ", will be restarted" }
                 let probe = kind == .startup ? container.startupProbe : container.livenessProbe

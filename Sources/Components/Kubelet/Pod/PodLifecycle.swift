@@ -5,19 +5,19 @@ struct PodLifecycle {
     let initContainers: [CoreV1.Container]
     let containers: [CoreV1.Container]
     let ephemeralContainers: [CoreV1.Container]
-    let restartPolicy: String
+    let restartPolicy: CoreV1.RestartPolicy
     let observation: PodObservation
     let tracks: [String: ContainerTrack]
 
     /// `Succeeded` or `Failed` when nothing of the pod is to run any more.
-    var terminalPhase: String? {
-        guard self.restartPolicy != "Always" else { return nil }
-        if self.restartPolicy == "Never" {
+    var terminalPhase: CoreV1.PodPhase? {
+        guard self.restartPolicy != .always else { return nil }
+        if self.restartPolicy == .never {
             let failed = self.initContainers.contains { container in
                 guard !Self.isSidecar(container) else { return false }
                 return self.observation.latest(container.name).map { $0.state == .exited && $0.exitCode != 0 } ?? false
             }
-            if failed { return "Failed" }
+            if failed { return .failed }
         }
         var codes: [Int32] = []
         for container in self.containers {
@@ -26,7 +26,7 @@ struct PodLifecycle {
             else { return nil }
             codes.append(latest.exitCode)
         }
-        return codes.allSatisfy { $0 == 0 } ? "Succeeded" : "Failed"
+        return codes.allSatisfy { $0 == 0 } ? .succeeded : .failed
     }
 
     /// Returns the containers to start now, in order, without regard to backoff or the availability of images.
@@ -79,13 +79,13 @@ struct PodLifecycle {
     func restarts(_ container: CoreV1.Container, after exited: ObservedContainer) -> Bool {
         if Self.isSidecar(container) || self.tracks[container.name]?.stoppedForRestart == exited.id { return true }
         switch self.restartPolicy {
-        case "Never": return false
-        case "OnFailure": return exited.exitCode != 0
+        case .never: return false
+        case .onFailure: return exited.exitCode != 0
         default: return true
         }
     }
 
-    static func isSidecar(_ container: CoreV1.Container) -> Bool { container.restartPolicy == "Always" }
+    static func isSidecar(_ container: CoreV1.Container) -> Bool { container.restartPolicy == .always }
 
     /// The init containers that end before the others start.
     static func passing(_ spec: CoreV1.PodSpec) -> [CoreV1.Container] {

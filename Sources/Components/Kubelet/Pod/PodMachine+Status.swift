@@ -14,11 +14,11 @@ extension PodMachine {
     /// Returns the status of a rejected pod, which has no container statuses.
     private func rejectedStatus(for failure: WaitingReason) -> CoreV1.PodStatus {
         CoreV1.PodStatus {
-            $0.phase = "Failed"
+            $0.phase = .failed
             $0.reason = failure.reason
             $0.message = failure.message
             $0.startTime = self.status.startTime
-            $0.qosClass = QualityOfService.of(self.pod.spec).rawValue
+            $0.qosClass = CoreV1.PodQOSClass.of(self.pod.spec)
             $0.conditions = self.pod.status.conditions.filter { !PodConditions.isOwn($0.type) }
         }
     }
@@ -35,7 +35,7 @@ extension PodMachine {
             + self.pod.status.conditions.filter { !PodConditions.isOwn($0.type) }
         // The DisruptionTarget condition is added when the pod has terminated, not while it is terminating.
         if isOver, let failure, failure.isDisruption {
-            previous.conditions.removeAll { $0.type == PodConditions.disruption }
+            previous.conditions.removeAll { $0.type == .disruptionTarget }
             previous.conditions.append(PodConditions.disrupted(failure.reason.message, at: wall))
         }
         var status = PodStatusBuilder(
@@ -54,7 +54,7 @@ extension PodMachine {
             now: wall
         ).build()
         if self.node.features.has(.inPlacePodVerticalScaling) {
-            status.resize = isOver ? "" : self.resize.status.rawValue
+            status.resize = isOver ? .unset : self.resize.status
         }
         return status
     }

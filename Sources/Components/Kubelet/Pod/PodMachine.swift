@@ -158,7 +158,7 @@ struct PodMachine: Sendable {
         guard self.phase.isRunning, pod.status.hasTerminalPhase else { return }
         self.status.phase = pod.status.phase
         let failure = Failure(reason: WaitingReason(pod.status.reason, pod.status.message))
-        self.phase.terminate(failure: pod.status.phase == "Failed" ? failure : nil)
+        self.phase.terminate(failure: pod.status.phase == .failed ? failure : nil)
     }
 
     private mutating func adopt(_ pod: CoreV1.Pod) {
@@ -212,7 +212,7 @@ struct PodMachine: Sendable {
         self.volumes.plan(for: self.desired, now: now, into: &actions)
         self.containers.sync(with: self.facts, wallLead: self.wallLead, now: now)
         let lifecycle = self.containers.lifecycle(given: self.facts)
-        let isLost = self.desired.restartPolicy == "Never" && self.facts.hasLostContainers
+        let isLost = self.desired.restartPolicy == .never && self.facts.hasLostContainers
         guard lifecycle.terminalPhase == nil, !isLost else { return self.phase.terminate() }
         let hasVolumes = self.volumes.isMounted
         let sandbox = self.sandboxes.ensureReady(in: observation, hasVolumes: hasVolumes, now: now, into: &actions)

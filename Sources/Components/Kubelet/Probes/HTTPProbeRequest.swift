@@ -12,7 +12,7 @@ struct HTTPProbeRequest: Sendable {
     /// Returns nil if the port cannot be resolved. `sender` goes into the default `User-Agent` header.
     init?(_ action: CoreV1.HTTPGetAction, _ target: ProbeTarget, sender: String = "probe") {
         guard let port = target.port(action.port) else { return nil }
-        self.isSecure = action.scheme == "HTTPS"
+        self.isSecure = action.scheme == .https
         self.host = target.host(action.host)
         self.port = port
         let path = action.path.hasPrefix("/") ? action.path : "/\(action.path)"

@@ -4,7 +4,7 @@ internal import Wire
 extension PodOperation {
     /// Applies the pod's allocated resources to the named running containers and to the pod's cgroup.
     func applyResources(_ names: [String]) async -> PodInput {
-        let quality = QualityOfService.of(self.pod.spec)
+        let quality = CoreV1.PodQOSClass.of(self.pod.spec)
         var given: [String: CoreV1.ResourceRequirements] = [:]
         func update() async throws {
             for name in names {

@@ -13,14 +13,6 @@ struct PodResize: Sendable {
         case infeasible
     }
 
-    /// The values of `status.resize`.
-    enum Status: String, Sendable {
-        case none = ""
-        case inProgress = "InProgress"
-        case deferred = "Deferred"
-        case infeasible = "Infeasible"
-    }
-
     /// A running container that has other resources than were allocated to it.
     struct Change {
         let container: ObservedContainer
@@ -35,7 +27,7 @@ struct PodResize: Sendable {
             guard !changed.isEmpty else { return nil }
             self.container = running
             self.needsRestart = container.resizePolicy.contains { policy in
-                changed.contains(policy.resourceName) && policy.restartPolicy == "RestartContainer"
+                changed.contains(policy.resourceName.rawValue) && policy.restartPolicy == .restartContainer
             }
         }
     }
@@ -43,7 +35,7 @@ struct PodResize: Sendable {
     /// The wait after an admission that was deferred, and after a change that failed.
     private static let retryInterval = Duration.seconds(10)
 
-    private(set) var status = Status.none
+    private(set) var status = CoreV1.PodResizeStatus.unset
     private(set) var retryAt: Instant?
     /// The pod with the resources that it asks for, until they are allocated.
     private var proposed: CoreV1.Pod?
@@ -58,10 +50,10 @@ struct PodResize: Sendable {
         let granted = Self.replaceResources(of: wanted) { allocated.container($0)?.resources }
         if granted.spec == wanted.spec {
             self.proposed = nil
-            if !self.isCgroupStale { self.status = .none }
+            if !self.isCgroupStale { self.status = .unset }
         } else if self.proposed?.spec != wanted.spec {
             self.proposed = wanted
-            self.status = .none
+            self.status = .unset
             self.retryAt = nil
         }
         return granted
@@ -82,7 +74,7 @@ struct PodResize: Sendable {
             actions.append(.applyResources(containers: lasting))
             return []
         }
-        if self.proposed == nil, changes.isEmpty { self.status = .none }
+        if self.proposed == nil, changes.isEmpty { self.status = .unset }
         return changes.map(\.container)
     }
 

@@ -36,8 +36,8 @@ enum StaticPodManifest {
         // This toleration keeps taints from evicting a static pod.
         pod.spec.tolerations.append(
             CoreV1.Toleration {
-                $0.operator = "Exists"
-                $0.effect = "NoExecute"
+                $0.operator = .exists
+                $0.effect = .noExecute
             }
         )
         pod.status = CoreV1.PodStatus()

@@ -8,16 +8,15 @@ struct PodConditions {
     let previous: [CoreV1.PodCondition]
     let now: Instant
 
-    private static let owned = ["PodReadyToStartContainers", "Initialized", "Ready", "ContainersReady", "PodScheduled"]
-
-    /// The condition type of a pod that is terminated by a disruption, such as an eviction.
-    static let disruption = "DisruptionTarget"
+    private static let owned: [CoreV1.PodConditionType] = [
+        .podReadyToStartContainers, .initialized, .ready, .containersReady, .podScheduled,
+    ]
 
     /// Returns the `DisruptionTarget` condition for a pod that the kubelet terminates.
     static func disrupted(_ message: String, at moment: Instant) -> CoreV1.PodCondition {
         CoreV1.PodCondition {
-            $0.type = Self.disruption
-            $0.status = "True"
+            $0.type = .disruptionTarget
+            $0.status = .true
             $0.reason = "TerminationByKubelet"
             $0.message = message
             $0.lastTransitionTime = MetaV1.Time(moment)
@@ -25,10 +24,10 @@ struct PodConditions {
     }
 
     /// True if the kubelet alone owns this condition type.
-    static func isOwn(_ type: String) -> Bool { Self.owned.contains(type) }
+    static func isOwn(_ type: CoreV1.PodConditionType) -> Bool { Self.owned.contains(type) }
 
     func make(
-        phase: String,
+        phase: CoreV1.PodPhase,
         isSandboxReady: Bool,
         isInitialized: Bool,
         initContainers: [CoreV1.ContainerStatus],
@@ -40,16 +39,16 @@ struct PodConditions {
             sidecars: self.sidecars(initContainers)
         )
         let own = [
-            self.condition("PodReadyToStartContainers", isTrue: isSandboxReady),
+            self.condition(.podReadyToStartContainers, isTrue: isSandboxReady),
             self.initialized(phase: phase, isInitialized: isInitialized, initContainers),
             self.ready(containersReady),
             self.condition(
-                "ContainersReady",
+                .containersReady,
                 isTrue: containersReady.isTrue,
                 reason: containersReady.reason,
                 message: containersReady.message
             ),
-            self.condition("PodScheduled", isTrue: true),
+            self.condition(.podScheduled, isTrue: true),
         ]
         return own + self.previous.filter { !Self.owned.contains($0.type) }
     }
@@ -66,25 +65,25 @@ struct PodConditions {
     }
 
     private func initialized(
-        phase: String,
+        phase: CoreV1.PodPhase,
         isInitialized: Bool,
         _ statuses: [CoreV1.ContainerStatus]
     ) -> CoreV1.PodCondition {
-        if phase == "Succeeded" { return self.condition("Initialized", isTrue: true, reason: "PodCompleted") }
-        if isInitialized || statuses.isEmpty { return self.condition("Initialized", isTrue: true) }
+        if phase == .succeeded { return self.condition(.initialized, isTrue: true, reason: "PodCompleted") }
+        if isInitialized || statuses.isEmpty { return self.condition(.initialized, isTrue: true) }
         let started = self.sidecars(statuses).filter { $0.started == true }.map(\.name)
         let names = statuses.filter { !$0.ready && !started.contains($0.name) }.map(\.name)
         let text = "containers with incomplete status: [\(names.joined(separator: " "))]"
-        return self.condition("Initialized", isTrue: false, reason: "ContainersNotInitialized", message: text)
+        return self.condition(.initialized, isTrue: false, reason: "ContainersNotInitialized", message: text)
     }
 
     private static func readiness(
-        phase: String,
+        phase: CoreV1.PodPhase,
         containers: [CoreV1.ContainerStatus],
         sidecars: [CoreV1.ContainerStatus]
     ) -> Judgement {
-        if phase == "Succeeded" { return Judgement(isTrue: false, reason: "PodCompleted") }
-        if phase == "Failed" { return Judgement(isTrue: false, reason: "PodFailed") }
+        if phase == .succeeded { return Judgement(isTrue: false, reason: "PodCompleted") }
+        if phase == .failed { return Judgement(isTrue: false, reason: "PodFailed") }
         let unready = (sidecars + containers).filter { !$0.ready }.map(\.name)
         guard !unready.isEmpty else { return Judgement(isTrue: true) }
         let text = "containers with unready status: [\(unready.joined(separator: " "))]"
@@ -94,7 +93,7 @@ struct PodConditions {
     private func ready(_ containersReady: Judgement) -> CoreV1.PodCondition {
         guard containersReady.isTrue else {
             return self.condition(
-                "Ready",
+                .ready,
                 isTrue: false,
                 reason: containersReady.reason,
                 message: containersReady.message
@@ -105,29 +104,29 @@ struct PodConditions {
             guard let condition = self.previous.first(where: { $0.type == gate }) else {
                 return "corresponding condition of pod readiness gate \"\(gate)\" does not exist."
             }
-            return condition.status == "True"
+            return condition.status == .true
                 ? nil : "the status of pod readiness gate \"\(gate)\" is not \"True\", but \(condition.status)"
         }
         guard complaints.isEmpty else {
             return self.condition(
-                "Ready",
+                .ready,
                 isTrue: false,
                 reason: "ReadinessGatesNotReady",
                 message: complaints.joined(separator: ", ")
             )
         }
-        return self.condition("Ready", isTrue: true)
+        return self.condition(.ready, isTrue: true)
     }
 
     private func condition(
-        _ type: String,
+        _ type: CoreV1.PodConditionType,
         isTrue: Bool,
         reason: String = "",
         message: String = ""
     ) -> CoreV1.PodCondition {
         var condition = CoreV1.PodCondition()
         condition.type = type
-        condition.status = isTrue ? "True" : "False"
+        condition.status = isTrue ? .true : .false
         condition.reason = reason
         condition.message = message
         let old = self.previous.first { $0.type == type }

@@ -1,7 +1,7 @@
 internal import KubernetesAPI
 
 extension CoreV1.PodStatus {
-    var hasTerminalPhase: Bool { ["Succeeded", "Failed"].contains(self.phase) }
+    var hasTerminalPhase: Bool { [.succeeded, .failed].contains(self.phase) }
 
     /// True if the pod has a terminal phase and none of its containers is running.
     var isOver: Bool {

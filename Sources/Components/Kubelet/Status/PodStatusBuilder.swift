@@ -8,7 +8,7 @@ struct PodStatusBuilder {
     let initContainers: [CoreV1.Container]
     let containers: [CoreV1.Container]
     let ephemeralContainers: [CoreV1.Container]
-    let restartPolicy: String
+    let restartPolicy: CoreV1.RestartPolicy
     let observation: PodObservation
     let tracks: [String: ContainerTrack]
     let node: NodeFacts
@@ -54,7 +54,7 @@ struct PodStatusBuilder {
             status.message = failure.message
         }
         self.fillAddresses(&status)
-        if status.qosClass.isEmpty { status.qosClass = QualityOfService.of(self.pod.spec).rawValue }
+        if status.qosClass.isEmpty { status.qosClass = CoreV1.PodQOSClass.of(self.pod.spec) }
         let conditions = PodConditions(
             pod: self.pod,
             previous: self.previous.conditions,
@@ -72,20 +72,20 @@ struct PodStatusBuilder {
 
     // MARK: Phase
 
-    private static let terminalPhases = ["Succeeded", "Failed"]
+    private static let terminalPhases: [CoreV1.PodPhase] = [.succeeded, .failed]
 
     /// Returns the pod's phase. It becomes terminal only when the last container has exited, and then never changes.
-    private func phase(_ status: CoreV1.PodStatus, isInitialized: Bool) -> String {
+    private func phase(_ status: CoreV1.PodStatus, isInitialized: Bool) -> CoreV1.PodPhase {
         if Self.terminalPhases.contains(self.previous.phase) { return self.previous.phase }
         if self.isOver {
-            if self.failure != nil { return "Failed" }
+            if self.failure != nil { return .failed }
             if !self.isLeaving, let phase = self.lifecycle.terminalPhase { return phase }
             let ends = status.containerStatuses.map {
                 $0.state.terminated?.exitCode ?? $0.lastState.terminated?.exitCode
             }
-            return ends.allSatisfy { $0 == 0 } ? "Succeeded" : "Failed"
+            return ends.allSatisfy { $0 == 0 } ? .succeeded : .failed
         }
-        return isInitialized && status.containerStatuses.allSatisfy(\.hasRun) ? "Running" : "Pending"
+        return isInitialized && status.containerStatuses.allSatisfy(\.hasRun) ? .running : .pending
     }
 
     private func fillAddresses(_ status: inout CoreV1.PodStatus) {

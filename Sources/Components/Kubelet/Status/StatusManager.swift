@@ -79,7 +79,7 @@ struct StatusManager: Sendable {
         let others = current.conditions.filter { !PodConditions.isOwn($0.type) }
         // Both the kubelet and others may set DisruptionTarget. The condition that was set first is kept.
         let disruption = status.conditions.filter { condition in
-            condition.type == PodConditions.disruption && !others.contains { $0.type == condition.type }
+            condition.type == .disruptionTarget && !others.contains { $0.type == condition.type }
         }
         merged.conditions = status.conditions.filter { PodConditions.isOwn($0.type) } + disruption + others
         return merged
@@ -89,7 +89,7 @@ struct StatusManager: Sendable {
     private static func isSame(_ left: CoreV1.PodStatus, _ right: CoreV1.PodStatus) -> Bool {
         func sorted(_ status: CoreV1.PodStatus) -> CoreV1.PodStatus {
             var status = status
-            status.conditions.sort { $0.type < $1.type }
+            status.conditions.sort { $0.type.rawValue < $1.type.rawValue }
             return status
         }
         return left == right || sorted(left) == sorted(right)

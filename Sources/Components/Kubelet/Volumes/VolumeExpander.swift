@@ -13,8 +13,8 @@ struct VolumeExpander: Sendable {
 
     private static let interval = Duration.seconds(60)
     /// The conditions of a claim during volume expansion.
-    private static let conditions: Set<String> = [
-        "ControllerResizeError", "FileSystemResizePending", "NodeResizeError", "Resizing",
+    private static let conditions: [CoreV1.PersistentVolumeClaimConditionType] = [
+        .controllerResizeError, .fileSystemResizePending, .nodeResizeError, .resizing,
     ]
 
     /// Expands volumes periodically until cancelled.
@@ -27,7 +27,7 @@ struct VolumeExpander: Sendable {
 
     func expand() async {
         guard let csi = self.csi else { return }
-        for pod in self.pods.pods where pod.status.phase == "Running" {
+        for pod in self.pods.pods where pod.status.phase == .running {
             let directory = PodPaths(self.context.configuration, pod.metadata).root
             let places = self.pods.volumePlaces(uid: pod.metadata.uid)
             for volume in pod.spec.volumes {

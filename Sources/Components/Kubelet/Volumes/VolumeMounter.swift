@@ -41,7 +41,7 @@ struct VolumeMounter {
         if let place = self.mounted[volume.name] { return place }
         let source = volume.volumeSource
         if let hostPath = source.hostPath {
-            try HostPathCheck.prepare(hostPath.path, type: hostPath.type ?? "")
+            try HostPathCheck.prepare(hostPath.path, type: hostPath.type ?? .unset)
             return hostPath.path
         }
         if let payload = try payloads.payload(of: source) {
@@ -64,7 +64,7 @@ struct VolumeMounter {
     private static func place(of volume: CoreV1.PersistentVolume) throws -> String {
         let source = volume.spec.persistentVolumeSource
         if let hostPath = source.hostPath {
-            try HostPathCheck.prepare(hostPath.path, type: hostPath.type ?? "")
+            try HostPathCheck.prepare(hostPath.path, type: hostPath.type ?? .unset)
             return hostPath.path
         }
         if let local = source.local {
@@ -77,10 +77,10 @@ struct VolumeMounter {
 
     /// Applies the pod's `fsGroup` to a local volume, as is done for CSI volumes. A hostPath is left unchanged.
     private func giveToGroup(_ volume: CoreV1.PersistentVolume, at place: String, isReadOnly: Bool) throws {
-        guard let group = self.group, self.isFirst, !isReadOnly, volume.spec.volumeMode != "Block",
+        guard let group = self.group, self.isFirst, !isReadOnly, volume.spec.volumeMode != .block,
             volume.spec.persistentVolumeSource.local != nil
         else { return }
-        let isPatient = self.pod.spec.securityContext?.fsGroupChangePolicy == "OnRootMismatch"
+        let isPatient = self.pod.spec.securityContext?.fsGroupChangePolicy == .onRootMismatch
         try VolumeOwnership(group: group, isReadOnly: false, onlyOnMismatch: isPatient).apply(to: place)
     }
 
@@ -109,7 +109,7 @@ struct VolumeMounter {
         let isNew = !Files.exists(path)
         let root = try self.paths.openRoot()
         let directory = try root.makeDirectory(path)
-        if source.medium == "Memory" {
+        if source.medium == .memory {
             let size = source.sizeLimit?.amount.value ?? 0
             try self.mountMemory(at: path, options: size > 0 ? "mode=0777,size=\(size)" : "mode=0777")
         } else if HugePagesMedium.isOne(source.medium) {
@@ -173,22 +173,22 @@ struct VolumeMounter {
 
 /// Checks a hostPath volume against its `type`, and creates the path if the type says so.
 enum HostPathCheck {
-    static func prepare(_ path: String, type: String) throws(OperationError) {
+    static func prepare(_ path: String, type: CoreV1.HostPathType) throws(OperationError) {
         do throws(SyscallError) {
-            if type == "DirectoryOrCreate", !Files.exists(path) {
+            if type == .directoryOrCreate, !Files.exists(path) {
                 try Files.makeDirectories(path)
             }
-            if type == "FileOrCreate", !Files.exists(path) { try Files.write([], to: path) }
+            if type == .fileOrCreate, !Files.exists(path) { try Files.write([], to: path) }
         } catch {
             throw OperationError("failed to create hostPath \(path): \(error)")
         }
         let wanted: (mode: mode_t, words: String)
         switch type {
-        case "Directory", "DirectoryOrCreate": wanted = (S_IFDIR, "a directory")
-        case "File", "FileOrCreate": wanted = (S_IFREG, "a file")
-        case "Socket": wanted = (S_IFSOCK, "a socket file")
-        case "CharDevice": wanted = (S_IFCHR, "a character device")
-        case "BlockDevice": wanted = (S_IFBLK, "a block device")
+        case .directory, .directoryOrCreate: wanted = (S_IFDIR, "a directory")
+        case .file, .fileOrCreate: wanted = (S_IFREG, "a file")
+        case .socket: wanted = (S_IFSOCK, "a socket file")
+        case .charDevice: wanted = (S_IFCHR, "a character device")
+        case .blockDevice: wanted = (S_IFBLK, "a block device")
         default: return
         }
         var status = stat()
@@ -200,22 +200,24 @@ enum HostPathCheck {
 
 /// The media `HugePages` and `HugePages-2Mi` of emptyDir volumes. Pure.
 enum HugePagesMedium {
-    private static let name = "HugePages"
+    private static let prefix = CoreV1.StorageMedium.hugePagesPrefix.rawValue
 
-    static func isOne(_ medium: String) -> Bool { medium == Self.name || medium.hasPrefix(Self.name + "-") }
+    static func isOne(_ medium: CoreV1.StorageMedium) -> Bool {
+        medium == .hugePages || medium.rawValue.hasPrefix(Self.prefix)
+    }
 
     /// Returns the hugetlbfs `pagesize` option for a pod. The size must be one that the pod requests.
-    static func mountOption(_ medium: String, of spec: CoreV1.PodSpec) throws(OperationError) -> String {
+    static func mountOption(_ medium: CoreV1.StorageMedium, of spec: CoreV1.PodSpec) throws(OperationError) -> String {
         let containers = spec.containers + spec.initContainers
         let sizes = Set(
             containers.flatMap(\.resources.requests.keys).filter { $0.hasPrefix("hugepages-") }
                 .compactMap { try? Quantity(String($0.dropFirst("hugepages-".count))) }
         )
-        if medium == Self.name, sizes.count > 1 {
+        if medium == .hugePages, sizes.count > 1 {
             throw OperationError("medium: \(medium) can't be used if container requests multiple huge page sizes")
         }
-        let wanted = try? Quantity(String(medium.dropFirst(Self.name.count + 1)))
-        guard let size = medium == Self.name ? sizes.first : sizes.first(where: { $0 == wanted }) else {
+        let wanted = try? Quantity(String(medium.rawValue.dropFirst(Self.prefix.count)))
+        guard let size = medium == .hugePages ? sizes.first : sizes.first(where: { $0 == wanted }) else {
             let text = "hugePages storage requested, but there is no resource request for huge pages"
             throw OperationError("medium \(medium): \(text)")
         }

@@ -18,9 +18,9 @@ struct ParsedPolicy: Hashable, Sendable {
         let (spec, namespace) = (policy.spec, policy.metadata.namespace)
         let selector = try? LabelSelector(spec.podSelector)
         self.podSelector = selector ?? .everything
-        let rules: [(type: String, Direction, [([NetworkingV1.NetworkPolicyPeer], PolicyPorts)])] = [
-            ("Ingress", .ingress, spec.ingress.map { ($0.from, PolicyPorts($0.ports)) }),
-            ("Egress", .egress, spec.egress.map { ($0.to, PolicyPorts($0.ports)) }),
+        let rules: [(type: NetworkingV1.PolicyType, Direction, [([NetworkingV1.NetworkPolicyPeer], PolicyPorts)])] = [
+            (.ingress, .ingress, spec.ingress.map { ($0.from, PolicyPorts($0.ports)) }),
+            (.egress, .egress, spec.egress.map { ($0.to, PolicyPorts($0.ports)) }),
         ]
         for (type, direction, rules) in rules where spec.policyTypes.contains(type) {
             var grants = Grants()

@@ -26,16 +26,16 @@ struct PolicyPod: Hashable, Sendable {
     /// Nil for a pod that has no address of its own: it has ended, or is on the host's network.
     init?(_ pod: CoreV1.Pod) {
         let (metadata, spec, status) = (pod.metadata, pod.spec, pod.status)
-        guard !spec.hostNetwork, status.phase != "Succeeded", status.phase != "Failed" else { return nil }
+        guard !spec.hostNetwork, status.phase != .succeeded, status.phase != .failed else { return nil }
         self.uid = metadata.annotations["kubernetes.io/config.mirror"] ?? metadata.uid
         self.nodeName = spec.nodeName
         let addresses = ([status.podIP] + status.podIPs.map(\.ip)).compactMap { IPAddress($0) }
         self.addresses = IPFamily.allCases.compactMap { family in addresses.first { $0.family == family }?.policyAddress
         }
-        let isReady = status.conditions.contains { $0.type == "Ready" && $0.status == "True" }
+        let isReady = status.conditions.contains { $0.type == .ready && $0.status == .true }
         self.standing = metadata.deletionTimestamp != nil ? .terminating : isReady ? .ready : .unready
         self.identity = Identity(namespace: metadata.namespace, labels: metadata.labels)
-        let sidecars = spec.initContainers.filter { $0.restartPolicy == "Always" }
+        let sidecars = spec.initContainers.filter { $0.restartPolicy == .always }
         for port in (spec.containers + sidecars).flatMap(\.ports) where !port.name.isEmpty {
             guard let transport = PolicyPorts.Transport(api: port.protocol) else { continue }
             let name = PolicyPorts.Name(transport: transport, text: port.name)

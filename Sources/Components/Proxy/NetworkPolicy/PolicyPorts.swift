@@ -7,8 +7,8 @@ struct PolicyPorts: Hashable, Sendable {
         case tcp, udp, sctp
 
         /// Parses the API's protocol name. The default is TCP.
-        init?(api text: String?) {
-            self.init(rawValue: text.flatMap { $0.isEmpty ? nil : $0.lowercased() } ?? "tcp")
+        init?(api name: CoreV1.PortProtocol?) {
+            self.init(rawValue: name.flatMap { $0.isEmpty ? nil : $0.rawValue.lowercased() } ?? "tcp")
         }
     }
 

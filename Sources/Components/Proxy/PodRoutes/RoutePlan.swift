@@ -135,7 +135,7 @@ extension CoreV1.Node {
     fileprivate var seniority: (Int64, String) { (self.metadata.creationTimestamp.seconds, self.metadata.name) }
 
     var internalIPs: [IPAddress] {
-        self.status.addresses.filter { $0.type == "InternalIP" }.compactMap { IPAddress($0.address) }
+        self.status.addresses.filter { $0.type == .internalIP }.compactMap { IPAddress($0.address) }
             .filter(\.isGlobalUnicast)
     }
 }

@@ -77,7 +77,7 @@ struct NodeSelection: Hashable {
         guard let terms = self.affinity?.nodeSelectorTerms, !terms.isEmpty else { return nil }
         var names: Set<String> = []
         for term in terms {
-            let lists = term.matchFields.filter { $0.key == "metadata.name" && $0.operator == "In" }.map(\.values)
+            let lists = term.matchFields.filter { $0.key == "metadata.name" && $0.operator == .in }.map(\.values)
             guard let first = lists.first else { return nil }
             names.formUnion(lists.reduce(Set(first)) { $0.intersection($1) })
         }

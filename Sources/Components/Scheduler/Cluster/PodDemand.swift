@@ -6,7 +6,7 @@ struct PodDemand: Hashable, Sendable {
     /// A port of the host.
     struct HostPort: Hashable, Sendable {
         var address: String
-        var `protocol`: String
+        var `protocol`: CoreV1.PortProtocol
         var port: Int32
 
         /// True if the two ports cannot be used on the same node.
@@ -41,7 +41,7 @@ struct PodDemand: Hashable, Sendable {
     init(_ pod: CoreV1.Pod) {
         let spec = pod.spec
         let containers = spec.containers
-        let (statuses, isInfeasible) = (pod.status.containerStatuses, pod.status.resize == "Infeasible")
+        let (statuses, isInfeasible) = (pod.status.containerStatuses, pod.status.resize == .infeasible)
         let running = containers.map { container in
             guard let applied = statuses.first(where: { $0.name == container.name })?.resources?.requests else {
                 return Requests(container)
@@ -62,7 +62,7 @@ struct PodDemand: Hashable, Sendable {
         self.hostPorts = containers.flatMap(\.ports).filter { $0.hostPort > 0 }.map { port in
             HostPort(
                 address: port.hostIP.isEmpty ? "0.0.0.0" : port.hostIP,
-                protocol: port.protocol.isEmpty ? "TCP" : port.protocol,
+                protocol: port.protocol.isEmpty ? .tcp : port.protocol,
                 port: port.hostPort
             )
         }
@@ -81,7 +81,7 @@ struct PodDemand: Hashable, Sendable {
             self.scored = self.plain
             if list["cpu"] == nil { self.scored.standard.milliCPU = PodDemand.assumedMilliCPU }
             if list["memory"] == nil { self.scored.standard.memoryBytes = PodDemand.assumedMemoryBytes }
-            self.isSidecar = container.restartPolicy == "Always"
+            self.isSidecar = container.restartPolicy == .always
         }
     }
 

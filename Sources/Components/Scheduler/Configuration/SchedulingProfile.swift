@@ -33,7 +33,7 @@ struct SchedulingProfile: Sendable {
         CoreV1.TopologySpreadConstraint {
             $0.topologyKey = key
             $0.maxSkew = skew
-            $0.whenUnsatisfiable = "ScheduleAnyway"
+            $0.whenUnsatisfiable = .scheduleAnyway
         }
     }
     var hardAffinityWeight = 1

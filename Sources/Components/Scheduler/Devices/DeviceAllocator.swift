@@ -176,7 +176,7 @@ struct DeviceAllocator {
         var term = CoreV1.NodeSelectorTerm()
         if let node = slices.lazy.map(\.nodeName).first(where: { !$0.isEmpty }) {
             term.matchFields = [
-                CoreV1.NodeSelectorRequirement { ($0.key, $0.operator, $0.values) = ("metadata.name", "In", [node]) }
+                CoreV1.NodeSelectorRequirement { ($0.key, $0.operator, $0.values) = ("metadata.name", .in, [node]) }
             ]
         } else {
             for other in slices.flatMap({ $0.nodeSelector?.nodeSelectorTerms ?? [] }) {

@@ -17,7 +17,7 @@ private struct SpreadConstraint {
         let (pod, spec) = (input.pod, input.pod.pod.spec)
         let own = spec.topologySpreadConstraints
         let chosen = (own.isEmpty ? input.profile.defaultConstraints : own)
-            .filter { ($0.whenUnsatisfiable != "ScheduleAnyway") == required }
+            .filter { ($0.whenUnsatisfiable != .scheduleAnyway) == required }
         guard !chosen.isEmpty else { return [] }
         let shared = own.isEmpty ? input.cluster.selectors.selector(for: pod) : nil
         guard !own.isEmpty || shared != nil else { return [] }
@@ -25,8 +25,8 @@ private struct SpreadConstraint {
             let selector = shared ?? constraint.selector(forLabels: pod.traits.labels)
             let scope = DomainCounts.Scope(
                 labelKeys: needsAllKeys && chosen.count > 1 ? chosen.map(\.topologyKey) : [],
-                selection: constraint.nodeAffinityPolicy == "Ignore" ? nil : NodeSelection(spec),
-                tolerations: constraint.nodeTaintsPolicy == "Honor" ? spec.tolerations : nil
+                selection: constraint.nodeAffinityPolicy == .ignore ? nil : NodeSelection(spec),
+                tolerations: constraint.nodeTaintsPolicy == .honor ? spec.tolerations : nil
             )
             let query = DomainCounts.Query.selected(selector, namespace: pod.key.namespace)
             return SpreadConstraint(

@@ -5,7 +5,7 @@ internal import Wire
 struct UnschedulableFilter: Filter {
     private static let taint = CoreV1.Taint {
         $0.key = "node.kubernetes.io/unschedulable"
-        $0.effect = "NoSchedule"
+        $0.effect = .noSchedule
     }
 
     private let schedulable: NodeMemo
@@ -42,10 +42,10 @@ struct TaintFilter: Filter {
 /// TaintToleration: prefers nodes with fewer PreferNoSchedule taints that the pod does not tolerate.
 enum TaintScore: Score {
     static func scores(of nodes: [NodeSlot], _ input: PluginInput) -> [Int]? {
-        let tolerations = input.pod.pod.spec.tolerations.filter { $0.effect.isEmpty || $0.effect == "PreferNoSchedule" }
+        let tolerations = input.pod.pod.spec.tolerations.filter { $0.effect.isEmpty || $0.effect == .preferNoSchedule }
         let counts = input.cluster.memo(.untoleratedPreferences(tolerations)) { node in
             let count = node.taints.count { taint in
-                taint.effect == "PreferNoSchedule" && !tolerations.contains { $0.tolerates(taint) }
+                taint.effect == .preferNoSchedule && !tolerations.contains { $0.tolerates(taint) }
             }
             return Int32(clamping: count)
         }
@@ -57,7 +57,7 @@ extension NodeState {
     /// The first taint that keeps a pod with these tolerations away.
     func untoleratedTaint(_ tolerations: [CoreV1.Toleration]) -> CoreV1.Taint? {
         self.taints.first { taint in
-            (taint.effect == "NoSchedule" || taint.effect == "NoExecute")
+            (taint.effect == .noSchedule || taint.effect == .noExecute)
                 && !tolerations.contains { $0.tolerates(taint) }
         }
     }

@@ -15,7 +15,7 @@ struct VolumeRestrictionsFilter: Filter {
             guard let claim = input.cluster.volumes.claims[use.key] else {
                 throw Rejection("persistentvolumeclaim \"\(use.key.name)\" not found", isFinal: true)
             }
-            if claim.spec.accessModes.contains("ReadWriteOncePod") { self.exclusive.append(use.key) }
+            if claim.spec.accessModes.contains(.readWriteOncePod) { self.exclusive.append(use.key) }
         }
         if self.disks.isEmpty, self.exclusive.isEmpty { return nil }
     }

@@ -39,7 +39,7 @@ struct Preemption {
 
     /// The reason why the pod is not eligible to preempt now, in Kubernetes' wording; nil if it is.
     private func ineligibility(among nodes: [NodeState]) -> String? {
-        if self.pod.pod.spec.preemptionPolicy == "Never" { return "not eligible due to preemptionPolicy=Never." }
+        if self.pod.pod.spec.preemptionPolicy == .never { return "not eligible due to preemptionPolicy=Never." }
         guard let name = self.cluster.nomination(of: self.pod.key), let node = nodes.first(where: { $0.name == name })
         else { return nil }
         let isMakingRoom = node.residents.lazy.map(\.pod).contains { other in

@@ -38,7 +38,7 @@ struct PodClaims {
             let waiting = "waiting for ephemeral volume controller to create the \(name)"
             throw Rejection(use.isEphemeral ? waiting : "\(name) not found", isFinal: true)
         }
-        if claim.status.phase == "Lost" {
+        if claim.status.phase == .lost {
             throw Rejection(
                 "\(name) bound to non-existent persistentvolume \"\(claim.spec.volumeName)\"",
                 isFinal: true
@@ -99,7 +99,7 @@ struct WaitingClaim {
         self.volumes = Self.sufficient(state.unboundVolumes(for: claim), for: claim)
         for (place, volume) in self.volumes.enumerated() {
             let terms = volume.spec.nodeAffinity?.required?.nodeSelectorTerms ?? []
-            guard terms.count == 1, let label = terms[0].matchExpressions.first(where: { $0.operator == "In" }) else {
+            guard terms.count == 1, let label = terms[0].matchExpressions.first(where: { $0.operator == .in }) else {
                 self.others.append(place)
                 continue
             }

@@ -36,7 +36,7 @@ struct VolumeState {
     mutating func set(_ volume: CoreV1.PersistentVolume?, named name: String) {
         let old = self.volumes[name]
         if let old { self.unbound[old.spec.storageClassName]?.remove(name) }
-        if let volume, volume.status.phase != "Bound" {
+        if let volume, volume.status.phase != .bound {
             self.unbound[volume.spec.storageClassName, default: []].insert(name)
         }
         self.volumes[name] = volume
@@ -84,6 +84,6 @@ extension CoreV1.PersistentVolumeClaim {
     /// True once the volume controller has completed the binding.
     var isFullyBound: Bool {
         !self.spec.volumeName.isEmpty
-            && (self.status.phase == "Bound" || self.metadata.annotations[VolumeAnnotation.bindCompleted] != nil)
+            && (self.status.phase == .bound || self.metadata.annotations[VolumeAnnotation.bindCompleted] != nil)
     }
 }

@@ -14,11 +14,11 @@ package struct CustomResource: Hashable, Sendable {
     /// Returns nil if the CRD is not established or serves no version.
     init?(_ definition: APIExtensionsV1.CustomResourceDefinition) {
         let served = definition.spec.versions.filter(\.served).map(\.name)
-        guard definition.isTrue("Established"), let version = served.min(by: { VersionName($0) < VersionName($1) })
+        guard definition.isTrue(.established), let version = served.min(by: { VersionName($0) < VersionName($1) })
         else { return nil }
         let names = definition.status.acceptedNames
         self.resource = GroupVersionResource(group: definition.spec.group, version: version, resource: names.plural)
         self.groupKind = GroupKind(group: definition.spec.group, kind: names.kind)
-        self.isNamespaced = definition.spec.scope == "Namespaced"
+        self.isNamespaced = definition.spec.scope == .namespaced
     }
 }

@@ -1,17 +1,10 @@
-internal import KubernetesAPI
+package import KubernetesAPI
 internal import Wire
 
 /// The options of a delete request.
 package struct DeleteOptions: Hashable, Sendable {
-    /// The propagation policy for the object's dependents.
-    package enum Propagation: String, Hashable, Sendable, CaseIterable {
-        case orphan = "Orphan"
-        case background = "Background"
-        case foreground = "Foreground"
-    }
-
     /// The propagation policy; nil for the kind's default.
-    package var propagation: Propagation?
+    package var propagation: MetaV1.DeletionPropagation?
     /// The time that a pod may take to stop; nil for the pod's own grace period.
     package var gracePeriodSeconds: Int64?
     /// Only delete the object with this uid.
@@ -22,7 +15,7 @@ package struct DeleteOptions: Hashable, Sendable {
     package var isDryRun = false
 
     /// The defaults of the kind.
-    package init(propagation: Propagation? = nil, uid: String? = nil, gracePeriodSeconds: Int64? = nil) {
+    package init(propagation: MetaV1.DeletionPropagation? = nil, uid: String? = nil, gracePeriodSeconds: Int64? = nil) {
         self.propagation = propagation
         self.uid = uid
         self.gracePeriodSeconds = gracePeriodSeconds
@@ -31,7 +24,7 @@ package struct DeleteOptions: Hashable, Sendable {
     /// The options as the request's body.
     var message: MetaV1.DeleteOptions {
         MetaV1.DeleteOptions {
-            $0.propagationPolicy = self.propagation?.rawValue
+            $0.propagationPolicy = self.propagation
             $0.gracePeriodSeconds = self.gracePeriodSeconds
             if self.isDryRun { $0.dryRun = ["All"] }
             if self.uid != nil || self.resourceVersion != nil {

@@ -51,7 +51,7 @@ enum ResponseReader {
         }
         // Something before the API server answered: a proxy, or the server before its handlers run.
         let text = String(decoding: bytes.prefix(1024), as: UTF8.self)
-        let reason = StatusReason.allCases.first { $0.httpStatus == response.status } ?? .internalError
+        let reason = MetaV1.StatusReason(httpStatus: response.status)
         return StatusError(reason, text, code: response.status)
     }
 

@@ -24,7 +24,7 @@ extension StatusError {
     }
     /// The namespace is being deleted, so that nothing new can be made in it.
     package var isNamespaceTerminating: Bool {
-        self.isForbidden && self.status.details?.causes.contains { $0.reason == "NamespaceTerminating" } ?? false
+        self.isForbidden && self.status.details?.causes.contains { $0.reason == .namespaceTerminating } ?? false
     }
 
     /// True if the object with the write's UID is gone, even if another one has its name now. An update reports that as

@@ -25,18 +25,18 @@ enum APIApproval: Equatable {
     }
 
     /// The condition `KubernetesAPIApprovalPolicyConformant`.
-    var condition: (status: String, reason: String, message: String) {
+    var condition: (status: MetaV1.ConditionStatus, reason: String, message: String) {
         let rule = "protected groups must have approval annotation \"\(Self.annotation)\""
         let source = ", see https://github.com/kubernetes/enhancements/pull/1111"
         return switch self {
-        case .approved(let url): ("True", "ApprovedAnnotation", "approved in \(url)")
-        case .unapproved(let reason): ("False", "UnapprovedAnnotation", "not approved: \(GoSyntax.quoted(reason))")
+        case .approved(let url): (.true, "ApprovedAnnotation", "approved in \(url)")
+        case .unapproved(let reason): (.false, "UnapprovedAnnotation", "not approved: \(GoSyntax.quoted(reason))")
         case .invalid:
             (
-                "False", "InvalidAnnotation",
+                .false, "InvalidAnnotation",
                 rule + #" with either a URL or a reason starting with "unapproved""# + source
             )
-        case .missing: ("False", "MissingAnnotation", rule + source)
+        case .missing: (.false, "MissingAnnotation", rule + source)
         }
     }
 

@@ -60,7 +60,7 @@ package final class CustomKind: CustomFields {
         self.warning =
             version.deprecated ? version.deprecationWarning ?? definition.spec.deprecation(of: version.name) : nil
         let conversion = definition.spec.conversion
-        self.converter = conversion?.strategy == "Webhook" ? conversion?.webhook : nil
+        self.converter = conversion?.strategy == .webhook ? conversion?.webhook : nil
         let columns = version.additionalPrinterColumns.map(CustomColumn.init)
         // A column with an invalid path is dropped, and so are all columns after it.
         self.columns = columns.isEmpty ? [.age] : Array(columns.prefix { $0.path != nil })

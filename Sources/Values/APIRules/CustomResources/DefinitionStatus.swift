@@ -18,17 +18,17 @@ package enum DefinitionStatus {
         let (names, conflict) = Self.names(definition, taken)
         result.status.acceptedNames = names
         if let conflict {
-            result.set("NamesAccepted", status: "False", reason: conflict.reason, message: conflict.message, now: now)
+            result.set(.namesAccepted, status: .false, reason: conflict.reason, message: conflict.message, now: now)
         } else {
-            result.set("NamesAccepted", status: "True", reason: "NoConflicts", message: "no conflicts found", now: now)
+            result.set(.namesAccepted, status: .true, reason: "NoConflicts", message: "no conflicts found", now: now)
         }
-        if conflict == nil || definition.isTrue("Established") {
+        if conflict == nil || definition.isTrue(.established) {
             let message = "the initial names have been accepted"
-            result.set("Established", status: "True", reason: "InitialNamesAccepted", message: message, now: now)
+            result.set(.established, status: .true, reason: "InitialNamesAccepted", message: message, now: now)
         } else {
             result.set(
-                "Established",
-                status: "False",
+                .established,
+                status: .false,
                 reason: "NotAccepted",
                 message: "not all names are accepted",
                 now: now
@@ -36,7 +36,7 @@ package enum DefinitionStatus {
         }
         if let (status, reason, message) = APIApproval(definition)?.condition {
             result.set(
-                "KubernetesAPIApprovalPolicyConformant",
+                .kubernetesAPIApprovalPolicyConformant,
                 status: status,
                 reason: reason,
                 message: message,
@@ -53,7 +53,7 @@ package enum DefinitionStatus {
             definition.metadata.finalizers.append(Self.finalizer)
         }
         let message = "CustomResourceDefinition marked for deletion; CustomResource deletion will occur soon"
-        definition.set("Terminating", status: "True", reason: "InstanceDeletionPending", message: message, now: now)
+        definition.set(.terminating, status: .true, reason: "InstanceDeletionPending", message: message, now: now)
     }
 
     /// Adds the CRD's storage version to `status.storedVersions`.
@@ -116,7 +116,13 @@ package enum DefinitionStatus {
 
 extension APIExtensionsV1.CustomResourceDefinition {
     /// Sets a condition. Its transition time changes only if its status does.
-    package mutating func set(_ type: String, status: String, reason: String, message: String, now: Instant) {
+    package mutating func set(
+        _ type: APIExtensionsV1.CustomResourceDefinitionConditionType,
+        status: MetaV1.ConditionStatus,
+        reason: String,
+        message: String,
+        now: Instant
+    ) {
         let place = self.status.conditions.firstIndex { $0.type == type }
         let known = place.map { self.status.conditions[$0] }
         let condition = APIExtensionsV1.CustomResourceDefinitionCondition {

@@ -6,7 +6,7 @@ extension ResourceDefinition {
 
     /// Returns the resources that a CRD defines: one per served version, and none until the CRD is established.
     package static func custom(_ definition: APIExtensionsV1.CustomResourceDefinition) -> [ResourceDefinition] {
-        guard definition.isTrue("Established") else { return [] }
+        guard definition.isTrue(.established) else { return [] }
         let schemas = CustomKind.schemas(of: definition)
         return definition.spec.versions.filter(\.served).map { version in
             Self(definition: definition, version: version, custom: CustomKind(definition, version, schemas: schemas))

@@ -17,22 +17,22 @@ extension ConditionalDefaults {
             behavior.scaleUp = Self.rules(
                 behavior.scaleUp,
                 stabilizationSeconds: 0,
-                policies: [("Pods", 4), ("Percent", 100)]
+                policies: [(.pods, 4), (.percent, 100)]
             )
             behavior.scaleDown = Self.rules(
                 behavior.scaleDown,
                 stabilizationSeconds: nil,
-                policies: [("Percent", 100)]
+                policies: [(.percent, 100)]
             )
             spec.behavior = behavior
         }
     }
 
     private static let cpuMetric = HPA.MetricSpec {
-        $0.type = "Resource"
+        $0.type = .resource
         $0.resource = HPA.ResourceMetricSource {
-            $0.name = "cpu"
-            $0.target.type = "Utilization"
+            $0.name = .cpu
+            $0.target.type = .utilization
             $0.target.averageUtilization = 80
         }
     }
@@ -40,10 +40,10 @@ extension ConditionalDefaults {
     private static func rules(
         _ given: HPA.HPAScalingRules?,
         stabilizationSeconds: Int32?,
-        policies: [(type: String, value: Int32)]
+        policies: [(type: AutoscalingV2.HPAScalingPolicyType, value: Int32)]
     ) -> HPA.HPAScalingRules {
         var rules = given ?? HPA.HPAScalingRules()
-        rules.selectPolicy = rules.selectPolicy ?? "Max"
+        rules.selectPolicy = rules.selectPolicy ?? .max
         rules.stabilizationWindowSeconds = rules.stabilizationWindowSeconds ?? stabilizationSeconds
         if rules.policies.isEmpty {
             rules.policies = policies.map { policy in

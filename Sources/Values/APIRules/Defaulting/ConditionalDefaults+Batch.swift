@@ -14,10 +14,10 @@ extension ConditionalDefaults {
         if spec.completions == nil, spec.parallelism == nil { spec.completions = 1 }
         spec.parallelism = spec.parallelism ?? 1
         spec.backoffLimit = spec.backoffLimit ?? (spec.backoffLimitPerIndex == nil ? 6 : .max)
-        spec.completionMode = spec.completionMode ?? "NonIndexed"
+        spec.completionMode = spec.completionMode ?? .nonIndexed
         spec.suspend = spec.suspend ?? false
         spec.manualSelector = spec.manualSelector ?? false
         spec.podReplacementPolicy =
-            spec.podReplacementPolicy ?? (spec.podFailurePolicy == nil ? "TerminatingOrFailed" : "Failed")
+            spec.podReplacementPolicy ?? (spec.podFailurePolicy == nil ? .terminatingOrFailed : .failed)
     }
 }

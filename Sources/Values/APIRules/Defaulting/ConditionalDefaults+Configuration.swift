@@ -35,7 +35,7 @@ extension ConditionalDefaults {
             Self.round(&item.default)
             Self.round(&item.defaultRequest)
             Self.round(&item.maxLimitRequestRatio)
-            guard item.type == "Container" else { return }
+            guard item.type == .container else { return }
             item.default = item.max.merging(item.default) { $1 }
             item.defaultRequest = item.min.merging(item.default) { $1 }.merging(item.defaultRequest) { $1 }
         }

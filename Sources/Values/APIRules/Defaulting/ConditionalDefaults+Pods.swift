@@ -47,8 +47,8 @@ extension ConditionalDefaults {
     }
 
     /// Returns the default pull policy. The tag `latest`, explicit or implied, can move, so it is always pulled.
-    static func pullPolicy(of image: String) -> String {
-        ImageName.tag(of: image) == "latest" ? "Always" : "IfNotPresent"
+    static func pullPolicy(of image: String) -> CoreV1.PullPolicy {
+        ImageName.tag(of: image) == "latest" ? .always : .ifNotPresent
     }
 
     /// Defaults each container's missing requests to its limits.

@@ -4,17 +4,17 @@ internal import Wire
 extension ConditionalDefaults {
     static func addServices(_ table: inout RuleTable) {
         table.add(CoreV1.ServiceSpec.self) { spec in
-            spec.sessionAffinity = spec.sessionAffinity.orDefault("None")
-            spec.type = spec.type.orDefault("ClusterIP")
+            spec.sessionAffinity = spec.sessionAffinity.orDefault(.noneValue)
+            spec.type = spec.type.orDefault(.clusterIP)
             Self.sessionAffinity(&spec)
             let isExternallyReachable =
-                spec.type == "NodePort" || spec.type == "LoadBalancer"
-                || (spec.type == "ClusterIP" && !spec.externalIPs.isEmpty)
-            if isExternallyReachable, spec.externalTrafficPolicy.isEmpty { spec.externalTrafficPolicy = "Cluster" }
-            if spec.internalTrafficPolicy == nil, spec.type != "ExternalName" {
-                spec.internalTrafficPolicy = "Cluster"
+                spec.type == .nodePort || spec.type == .loadBalancer
+                || (spec.type == .clusterIP && !spec.externalIPs.isEmpty)
+            if isExternallyReachable, spec.externalTrafficPolicy.isEmpty { spec.externalTrafficPolicy = .cluster }
+            if spec.internalTrafficPolicy == nil, spec.type != .externalName {
+                spec.internalTrafficPolicy = .cluster
             }
-            if spec.type == "LoadBalancer" {
+            if spec.type == .loadBalancer {
                 spec.allocateLoadBalancerNodePorts = spec.allocateLoadBalancerNodePorts ?? true
             }
         }
@@ -24,22 +24,22 @@ extension ConditionalDefaults {
             }
         }
         table.add(CoreV1.Service.self) { service in
-            guard service.spec.type == "LoadBalancer" else { return }
+            guard service.spec.type == .loadBalancer else { return }
             service.status.loadBalancer.ingress = service.status.loadBalancer.ingress.map { ingress in
                 var ingress = ingress
-                if !ingress.ip.isEmpty { ingress.ipMode = ingress.ipMode ?? "VIP" }
+                if !ingress.ip.isEmpty { ingress.ipMode = ingress.ipMode ?? .vip }
                 return ingress
             }
         }
         table.add(NetworkingV1.NetworkPolicySpec.self) { spec in
             guard spec.policyTypes.isEmpty else { return }
-            spec.policyTypes = spec.egress.isEmpty ? ["Ingress"] : ["Ingress", "Egress"]
+            spec.policyTypes = spec.egress.isEmpty ? [.ingress] : [.ingress, .egress]
         }
     }
 
     private static func sessionAffinity(_ spec: inout CoreV1.ServiceSpec) {
-        guard spec.sessionAffinity == "ClientIP" else {
-            if spec.sessionAffinity == "None" { spec.sessionAffinityConfig = nil }
+        guard spec.sessionAffinity == .clientIP else {
+            if spec.sessionAffinity == .noneValue { spec.sessionAffinityConfig = nil }
             return
         }
         var config = spec.sessionAffinityConfig ?? CoreV1.SessionAffinityConfig()

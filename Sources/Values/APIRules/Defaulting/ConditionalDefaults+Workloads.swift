@@ -8,16 +8,16 @@ extension ConditionalDefaults {
             TemplateGeneration.set(TemplateGeneration.of($0.metadata), on: &$0.metadata)
         }
         table.add(AppsV1.DeploymentStrategy.self) { strategy in
-            strategy.type = strategy.type.orDefault("RollingUpdate")
-            guard strategy.type == "RollingUpdate" else { return }
+            strategy.type = strategy.type.orDefault(.rollingUpdate)
+            guard strategy.type == .rollingUpdate else { return }
             var rolling = strategy.rollingUpdate ?? AppsV1.RollingUpdateDeployment()
             rolling.maxUnavailable = rolling.maxUnavailable ?? IntStr.IntOrString("25%")
             rolling.maxSurge = rolling.maxSurge ?? IntStr.IntOrString("25%")
             strategy.rollingUpdate = rolling
         }
         table.add(AppsV1.DaemonSetUpdateStrategy.self) { strategy in
-            strategy.type = strategy.type.orDefault("RollingUpdate")
-            guard strategy.type == "RollingUpdate" else { return }
+            strategy.type = strategy.type.orDefault(.rollingUpdate)
+            guard strategy.type == .rollingUpdate else { return }
             var rolling = strategy.rollingUpdate ?? AppsV1.RollingUpdateDaemonSet()
             rolling.maxUnavailable = rolling.maxUnavailable ?? IntStr.IntOrString(1)
             rolling.maxSurge = rolling.maxSurge ?? IntStr.IntOrString(0)
@@ -25,10 +25,10 @@ extension ConditionalDefaults {
         }
         table.add(AppsV1.StatefulSetUpdateStrategy.self) { strategy in
             if strategy.type.isEmpty {
-                strategy.type = "RollingUpdate"
+                strategy.type = .rollingUpdate
                 strategy.rollingUpdate = strategy.rollingUpdate ?? AppsV1.RollingUpdateStatefulSetStrategy()
             }
-            guard strategy.type == "RollingUpdate", var rolling = strategy.rollingUpdate else { return }
+            guard strategy.type == .rollingUpdate, var rolling = strategy.rollingUpdate else { return }
             rolling.partition = rolling.partition ?? 0
             strategy.rollingUpdate = rolling
         }

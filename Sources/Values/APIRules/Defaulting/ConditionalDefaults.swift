@@ -30,6 +30,11 @@ enum ConditionalDefaults {
     }
 }
 
+extension OpenEnum {
+    /// The value, or another where it is not set.
+    func orDefault(_ other: Self) -> Self { self.isEmpty ? other : self }
+}
+
 extension String {
     /// The text, or another where it is empty.
     func orDefault(_ other: String) -> String { self.isEmpty ? other : self }

@@ -53,7 +53,7 @@ package struct FieldConflicts: Error, Hashable, Sendable {
             details: MetaV1.StatusDetails {
                 $0.causes = self.list.map { conflict in
                     MetaV1.StatusCause {
-                        $0.reason = "FieldManagerConflict"
+                        $0.reason = .fieldManagerConflict
                         $0.message = "conflict with \(conflict.manager.conflictName)"
                         $0.field = conflict.field
                     }

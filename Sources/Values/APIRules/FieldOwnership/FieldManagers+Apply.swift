@@ -84,6 +84,6 @@ extension StatusError {
         let meta = config["metadata"]
         let kind = GroupVersionKind(apiVersion: config["apiVersion"]?.string ?? "", kind: config["kind"]?.string ?? "")
         let object = "\(meta?["namespace"]?.string ?? "")/\(meta?["name"]?.string ?? ""); \(kind)"
-        return StatusError(.unknown, "\(failure) (\(object)): \(cause)")
+        return StatusError(.unset, "\(failure) (\(object)): \(cause)")
     }
 }

@@ -7,7 +7,7 @@ extension FieldManagers {
     /// - Throws: `JSONError` where an entry is of another form than `FieldsV1`, or of no known operation.
     package init(_ entries: [MetaV1.ManagedFieldsEntry]) throws(JSONError) {
         for entry in entries {
-            guard let operation = FieldManagerKey.Operation(rawValue: entry.operation) else {
+            guard let operation = FieldManagerKey.Operation(rawValue: entry.operation.rawValue) else {
                 throw JSONError(code: .type, message: "managedFields: unknown operation \"\(entry.operation)\"")
             }
             guard entry.fieldsType == "FieldsV1" else {
@@ -40,7 +40,7 @@ extension FieldManagers {
     private static func entry(_ key: FieldManagerKey, _ owned: Owned) -> MetaV1.ManagedFieldsEntry {
         MetaV1.ManagedFieldsEntry {
             $0.manager = key.manager
-            $0.operation = key.operation.rawValue
+            $0.operation = .init(rawValue: key.operation.rawValue)
             $0.apiVersion = owned.apiVersion
             $0.time = owned.time
             $0.fieldsType = "FieldsV1"

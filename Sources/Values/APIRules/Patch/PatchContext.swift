@@ -34,7 +34,7 @@ enum PatchContext {
         case .message(let schema):
             guard let field = schema.steps(to: name)?.last else {
                 let message = "unable to find api field in struct \(schema.shortName) for the json field \"\(name)\""
-                throw StatusError(.unknown, message)
+                throw StatusError(.unset, message)
             }
             let context = field.label == .map ? PatchContext.map(field.message) : Self.value(field.message)
             return Member(context: context, strategies: field.patchStrategies, mergeKey: field.patchMergeKey)

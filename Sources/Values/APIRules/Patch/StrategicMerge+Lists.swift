@@ -16,14 +16,14 @@ extension StrategicMerge {
             return Self.ordered(merged, byPatch: order ?? patch, server: original, mergeKey: nil)
         }
         guard let mergeKey = member.mergeKey else {
-            throw StatusError(.unknown, "cannot merge lists without merge key")
+            throw StatusError(.unset, "cannot merge lists without merge key")
         }
         var (changes, result) = try Self.carryOutDirectives(patch, original: original, mergeKey: mergeKey)
         var places = Self.places(of: result) { $0[mergeKey] }
         var repeats: [Int: Int] = [:]
         for (index, change) in changes.enumerated() {
             guard let object = change.object, let key = object[mergeKey] else {
-                throw StatusError(.unknown, "map: \(change.goText) does not contain declared merge key: \(mergeKey)")
+                throw StatusError(.unset, "map: \(change.goText) does not contain declared merge key: \(mergeKey)")
             }
             // A new list is taken as it is, even with duplicate keys.
             let place = original.isEmpty ? nil : places[key]
@@ -67,12 +67,12 @@ extension StrategicMerge {
             switch directive.string {
             case "delete":
                 guard let key = element[mergeKey] else {
-                    throw StatusError(.unknown, "delete patch type with no merge key defined")
+                    throw StatusError(.unset, "delete patch type with no merge key defined")
                 }
                 deleted.insert(key)
             case "replace": isReplaced = true
             case "merge":
-                throw StatusError(.unknown, "merging lists cannot yet be specified in the patch")
+                throw StatusError(.unset, "merging lists cannot yet be specified in the patch")
             default: throw Self.unknownDirective(directive, element)
             }
         }

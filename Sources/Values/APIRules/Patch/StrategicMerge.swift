@@ -81,7 +81,7 @@ enum StrategicMerge {
     /// Returns the error for an unknown `$patch` directive. That includes `merge`, which Kubernetes defines but never
     /// accepts.
     static func unknownDirective(_ directive: JSONValue, _ patch: JSONValue) -> StatusError {
-        StatusError(.unknown, "unknown patch type: \(directive.goText) in map: \(patch.goText)")
+        StatusError(.unset, "unknown patch type: \(directive.goText) in map: \(patch.goText)")
     }
 
     /// Applies `$retainKeys`: removes all members that it does not list, such as those of a union's previous choice.

@@ -37,7 +37,8 @@ package enum AffinityKeys {
     private static func resolved(_ term: CoreV1.PodAffinityTerm, _ labels: [String: String]) -> CoreV1.PodAffinityTerm {
         // Without a selector there are no pods to choose among.
         guard var selector = term.labelSelector else { return term }
-        for (comparison, keys) in [("In", term.matchLabelKeys), ("NotIn", term.mismatchLabelKeys)] {
+        for (comparison, keys) in [(MetaV1.SelectorOperator.in, term.matchLabelKeys), (.notIn, term.mismatchLabelKeys)]
+        {
             for key in keys {
                 // A longer value is invalid, and must not be copied for each key before validation says so.
                 guard let value = labels[key], value.utf8.count <= NameRules.labelMax else { continue }

@@ -9,7 +9,7 @@ package enum AppArmorAnnotation {
     /// Synchronizes the AppArmor annotations and fields of a new pod.
     /// - Returns: the annotations that specified a profile which no field did.
     package static func align(_ pod: inout CoreV1.Pod) -> [String] {
-        guard pod.spec.os?.name != "windows" else { return [] }
+        guard pod.spec.os?.name != .windows else { return [] }
         let common = pod.spec.securityContext?.appArmorProfile
         var annotations = pod.metadata.annotations
         var lonely: [String] = []
@@ -40,9 +40,9 @@ package enum AppArmorAnnotation {
     /// The annotation value for an AppArmor profile field; nil if the field is invalid.
     static func text(_ profile: CoreV1.AppArmorProfile) -> String? {
         switch profile.type {
-        case "Unconfined": "unconfined"
-        case "RuntimeDefault": "runtime/default"
-        case "Localhost": profile.localhostProfile.map { "localhost/\($0)" }
+        case .unconfined: "unconfined"
+        case .runtimeDefault: "runtime/default"
+        case .localhost: profile.localhostProfile.map { "localhost/\($0)" }
         default: nil
         }
     }
@@ -51,10 +51,10 @@ package enum AppArmorAnnotation {
     private static func profile(_ text: String) -> CoreV1.AppArmorProfile? {
         var profile = CoreV1.AppArmorProfile()
         switch text {
-        case "unconfined": profile.type = "Unconfined"
-        case "runtime/default": profile.type = "RuntimeDefault"
+        case "unconfined": profile.type = .unconfined
+        case "runtime/default": profile.type = .runtimeDefault
         case _ where text.hasPrefix("localhost/"):
-            profile.type = "Localhost"
+            profile.type = .localhost
             profile.localhostProfile = String(text.dropFirst("localhost/".count))
         default: return nil
         }

@@ -118,9 +118,9 @@ extension ObjectPreparation {
             Self.resize(&pod.spec.containers, as: sent.containers)
             Self.resize(&pod.spec.initContainers, as: sent.initContainers)
             func resources(_ spec: CoreV1.PodSpec) -> [CoreV1.ResourceRequirements] {
-                (spec.containers + spec.initContainers.filter { $0.restartPolicy == "Always" }).map(\.resources)
+                (spec.containers + spec.initContainers.filter { $0.restartPolicy == .always }).map(\.resources)
             }
-            if resources(pod.spec) != resources(old) { pod.status.resize = "Proposed" }
+            if resources(pod.spec) != resources(old) { pod.status.resize = .proposed }
         }
 
         private static func resize(_ containers: inout [CoreV1.Container], as sent: [CoreV1.Container]) {

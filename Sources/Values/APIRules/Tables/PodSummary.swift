@@ -19,20 +19,20 @@ package struct PodSummary: Hashable, Sendable {
 
     /// Sums a pod up.
     package init(_ pod: CoreV1.Pod) {
-        let sidecars = Set(pod.spec.initContainers.filter { $0.restartPolicy == "Always" }.map(\.name))
-        self.reason = pod.status.reason.orDefault(pod.status.phase)
+        let sidecars = Set(pod.spec.initContainers.filter { $0.restartPolicy == .always }.map(\.name))
+        self.reason = pod.status.reason.orDefault(pod.status.phase.rawValue)
         self.totalContainers = pod.spec.containers.count + sidecars.count
         let conditions = pod.status.conditions
-        if conditions.contains(where: { $0.type == "PodScheduled" && $0.reason == "SchedulingGated" }) {
+        if conditions.contains(where: { $0.type == .podScheduled && $0.reason == "SchedulingGated" }) {
             self.reason = "SchedulingGated"
         }
         let isInitializing = self.readInitContainers(pod, sidecars)
-        let isInitialized = conditions.contains { $0.type == "Initialized" && $0.status == "True" }
+        let isInitialized = conditions.contains { $0.type == .initialized && $0.status == .true }
         if !isInitializing || isInitialized { self.readContainers(pod, sidecars) }
         guard pod.metadata.deletionTimestamp != nil else { return }
         if pod.status.reason == Self.unreachable {
             self.reason = "Unknown"
-        } else if pod.status.phase != "Failed", pod.status.phase != "Succeeded" {
+        } else if pod.status.phase != .failed, pod.status.phase != .succeeded {
             self.reason = "Terminating"
         }
     }
@@ -86,7 +86,7 @@ package struct PodSummary: Hashable, Sendable {
             }
         }
         guard self.reason == "Completed", isOneRunning else { return }
-        let isReady = pod.status.conditions.contains { $0.type == "Ready" && $0.status == "True" }
+        let isReady = pod.status.conditions.contains { $0.type == .ready && $0.status == .true }
         self.reason = isReady ? "Running" : "NotReady"
     }
 

@@ -54,8 +54,8 @@ extension CertificatesV1.CertificateSigningRequest {
     /// The state as tables and descriptions show it: "Pending", "Approved,Issued".
     package var conditionText: String {
         let types = Set(self.status.conditions.map(\.type))
-        var text = types.contains("Denied") ? "Denied" : types.contains("Approved") ? "Approved" : "Pending"
-        if types.contains("Failed") { text += ",Failed" }
+        var text = types.contains(.denied) ? "Denied" : types.contains(.approved) ? "Approved" : "Pending"
+        if types.contains(.failed) { text += ",Failed" }
         if !self.status.certificate.isEmpty { text += ",Issued" }
         return text
     }

@@ -48,17 +48,17 @@ extension TableRows {
 
     private static func text(_ metric: AutoscalingV2.MetricSpec, _ current: AutoscalingV2.MetricStatus?) -> String {
         switch metric.type {
-        case "Resource":
-            let name = metric.resource?.name ?? ""
+        case .resource:
+            let name = metric.resource?.name ?? .unset
             return "\(name): \(Self.text(metric.resource?.target, current?.resource?.current))"
-        case "ContainerResource":
-            let name = metric.containerResource?.name ?? ""
+        case .containerResource:
+            let name = metric.containerResource?.name ?? .unset
             return "\(name): \(Self.text(metric.containerResource?.target, current?.containerResource?.current))"
-        case "Pods": return Self.text(metric.pods?.target, current?.pods?.current)
-        case "Object":
+        case .pods: return Self.text(metric.pods?.target, current?.pods?.current)
+        case .object:
             let text = Self.text(metric.object?.target, current?.object?.current)
             return metric.object?.target.averageValue == nil ? text : text + Self.average
-        case "External":
+        case .external:
             let text = Self.text(metric.external?.target, current?.external?.current)
             return metric.external?.target.averageValue == nil ? text : text + Self.average
         default: return "<unknown type>"

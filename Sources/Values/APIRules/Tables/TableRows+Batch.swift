@@ -39,9 +39,9 @@ extension TableRows {
     }
 
     private static func status(of job: BatchV1.Job) -> String {
-        for type in ["Complete", "Failed", "Suspended", "FailureTarget", "SuccessCriteriaMet"]
-        where job.status.conditions.contains(where: { $0.type == type && $0.status == "True" }) {
-            return type
+        for type in [BatchV1.JobConditionType.complete, .failed, .suspended, .failureTarget, .successCriteriaMet]
+        where job.status.conditions.contains(where: { $0.type == type && $0.status == .true }) {
+            return type.rawValue
         }
         return job.metadata.deletionTimestamp == nil ? "Running" : "Terminating"
     }

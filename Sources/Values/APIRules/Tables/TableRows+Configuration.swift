@@ -8,7 +8,7 @@ extension TableRows {
             [name, .count(map.data.count + map.binaryData.count), age]
         }
         rows.add(CoreV1.Secret.self, columns: [.objectName(), "Type", "Data", "Age"]) { secret, name, age, _ in
-            [name, .string(secret.type), .count(secret.data.count), age]
+            [name, .string(secret.type.rawValue), .count(secret.data.count), age]
         }
         rows.add(CoreV1.ServiceAccount.self, columns: [.objectName(), "Secrets", "Age"]) { account, name, age, _ in
             [name, .count(account.secrets.count), age]
@@ -19,7 +19,7 @@ extension TableRows {
         ) { priority, name, age, _ in
             [
                 name, .count(priority.value), .bool(priority.globalDefault), age,
-                .string(priority.preemptionPolicy ?? ""),
+                .string(priority.preemptionPolicy?.rawValue ?? ""),
             ]
         }
         rows.add(

@@ -18,15 +18,15 @@ extension TableRows {
                 .string(CellText.orNone(Self.roles(of: node).joined(separator: ","))),
                 age,
                 .string(info.kubeletVersion),
-                .string(Self.address("InternalIP", of: node)),
-                .string(Self.address("ExternalIP", of: node)),
+                .string(Self.address(.internalIP, of: node)),
+                .string(Self.address(.externalIP, of: node)),
                 .string(info.osImage.orDefault(CellText.unknown)),
                 .string(info.kernelVersion.orDefault(CellText.unknown)),
                 .string(info.containerRuntimeVersion.orDefault(CellText.unknown)),
             ]
         }
         rows.add(CoreV1.Namespace.self, columns: [.objectName(), "Status", "Age"]) { namespace, name, age, _ in
-            [name, .string(namespace.status.phase), age]
+            [name, .string(namespace.status.phase.rawValue), age]
         }
         rows.add(CoordinationV1.Lease.self, columns: [.objectName(), "Holder", "Age"]) { lease, name, age, _ in
             [name, .string(lease.spec.holderIdentity ?? ""), age]
@@ -37,8 +37,8 @@ extension TableRows {
     }
 
     private static func status(of node: CoreV1.Node) -> String {
-        let ready = node.status.conditions.first { $0.type == "Ready" }
-        let status = ready.map { $0.status == "True" ? "Ready" : "NotReady" } ?? "Unknown"
+        let ready = node.status.conditions.first { $0.type == .ready }
+        let status = ready.map { $0.status == .true ? "Ready" : "NotReady" } ?? "Unknown"
         return node.spec.unschedulable ? "\(status),SchedulingDisabled" : status
     }
 
@@ -54,7 +54,7 @@ extension TableRows {
         return roles.sorted()
     }
 
-    private static func address(_ type: String, of node: CoreV1.Node) -> String {
+    private static func address(_ type: CoreV1.NodeAddressType, of node: CoreV1.Node) -> String {
         CellText.orNone(node.status.addresses.first { $0.type == type }?.address)
     }
 }

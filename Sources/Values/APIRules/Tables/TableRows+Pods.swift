@@ -13,7 +13,7 @@ extension TableRows {
         ) { pod, now in
             let summary = PodSummary(pod)
             let gates = pod.spec.readinessGates.map(\.conditionType)
-            let met = Set(pod.status.conditions.filter { $0.status == "True" }.map(\.type))
+            let met = Set(pod.status.conditions.filter { $0.status == .true }.map(\.type))
             let passed = gates.filter(met.contains)
             let cells: [JSONValue] = [
                 .string(pod.metadata.name),
@@ -38,9 +38,13 @@ extension TableRows {
         }
     }
 
-    private static func ended(_ phase: String) -> [JSONValue] {
-        let messages = ["Succeeded": "The pod has completed successfully.", "Failed": "The pod failed."]
+    private static func ended(_ phase: CoreV1.PodPhase) -> [JSONValue] {
+        let messages: [CoreV1.PodPhase: String] = [
+            .succeeded: "The pod has completed successfully.", .failed: "The pod failed.",
+        ]
         guard let message = messages[phase] else { return [] }
-        return [["type": "Completed", "status": "True", "reason": .string(phase), "message": .string(message)]]
+        return [
+            ["type": "Completed", "status": "True", "reason": .string(phase.rawValue), "message": .string(message)]
+        ]
     }
 }

@@ -18,10 +18,11 @@ extension TableRows {
             FlowControlV1.FlowSchema.self,
             columns: [.objectName(), "PriorityLevel", "MatchingPrecedence", "DistinguisherMethod", "Age", "MissingPL"]
         ) { flow, name, age, _ in
-            let missing = flow.status.conditions.first { $0.type == "Dangling" }?.status ?? "?"
+            let missing = flow.status.conditions.first { $0.type == "Dangling" }?.status.rawValue ?? "?"
             return [
                 name, .string(CellText.orNone(flow.spec.priorityLevelConfiguration.name)),
-                .count(flow.spec.matchingPrecedence), .string(CellText.orNone(flow.spec.distinguisherMethod?.type)),
+                .count(flow.spec.matchingPrecedence),
+                .string(CellText.orNone(flow.spec.distinguisherMethod?.type.rawValue)),
                 age,
                 .string(missing),
             ]
@@ -36,7 +37,7 @@ extension TableRows {
             let queues = level.spec.limited?.limitResponse.queuing
             func cell(_ number: Int32?) -> JSONValue { number.map { .integer(Int64($0)) } ?? .string(CellText.none) }
             return [
-                name, .string(level.spec.type), cell(shares), cell(queues?.queues), cell(queues?.handSize),
+                name, .string(level.spec.type.rawValue), cell(shares), cell(queues?.queues), cell(queues?.handSize),
                 cell(queues?.queueLengthLimit), age,
             ]
         }

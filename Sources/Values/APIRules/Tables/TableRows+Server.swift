@@ -41,17 +41,17 @@ extension TableRows {
             columns: [.objectName(), "Service", "Available", "Age"]
         ) { service, name, age, _ in
             let backend = service.spec.service.map { "\($0.namespace)/\($0.name)" } ?? "Local"
-            let available = service.status.conditions.first { $0.type == "Available" }
-            let isAvailable = available?.status == "True"
-            let state = isAvailable ? "True" : "\(available?.status ?? "Unknown") (\(available?.reason ?? ""))"
+            let available = service.status.conditions.first { $0.type == .available }
+            let isAvailable = available?.status == .true
+            let state = isAvailable ? "True" : "\(available?.status ?? .unknown) (\(available?.reason ?? ""))"
             return [name, .string(backend), .string(available == nil ? "Unknown" : state), age]
         }
         rows.add(
             CoreV1.ComponentStatus.self,
             columns: [.objectName(), "Status", "Message", "Error"]
         ) { component, name, _, _ in
-            let health = component.conditions.first { $0.type == "Healthy" }
-            let status = health.map { $0.status == "True" ? "Healthy" : "Unhealthy" } ?? "Unknown"
+            let health = component.conditions.first { $0.type == .healthy }
+            let status = health.map { $0.status == .true ? "Healthy" : "Unhealthy" } ?? "Unknown"
             return [name, .string(status), .string(health?.message ?? ""), .string(health?.error ?? "")]
         }
         rows.addNameAndCreation(APIExtensionsV1.CustomResourceDefinition.self)

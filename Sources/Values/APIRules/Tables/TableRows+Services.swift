@@ -10,7 +10,7 @@ extension TableRows {
         ) { service, name, age, _ in
             let spec = service.spec
             return [
-                name, .string(spec.type), .string(CellText.orNone(spec.clusterIPs.first ?? spec.clusterIP)),
+                name, .string(spec.type.rawValue), .string(CellText.orNone(spec.clusterIPs.first ?? spec.clusterIP)),
                 .string(Self.externalIP(of: service)), .string(Self.ports(spec.ports)), age,
                 .string(CellText.labels(spec.selector)),
             ]
@@ -33,7 +33,8 @@ extension TableRows {
             }
             let addresses = slice.endpoints.flatMap(\.addresses)
             return [
-                name, .string(slice.addressType), .string(ports.isEmpty ? CellText.unset : CellText.few(ports)),
+                name, .string(slice.addressType.rawValue),
+                .string(ports.isEmpty ? CellText.unset : CellText.few(ports)),
                 .string(slice.endpoints.isEmpty ? CellText.unset : CellText.few(addresses)), age,
             ]
         }
@@ -49,8 +50,8 @@ extension TableRows {
     private static func externalIP(of service: CoreV1.Service) -> String {
         let external = service.spec.externalIPs
         switch service.spec.type {
-        case "ExternalName": return service.spec.externalName
-        case "LoadBalancer":
+        case .externalName: return service.spec.externalName
+        case .loadBalancer:
             let balancers = Self.addresses(service.status.loadBalancer.ingress.map { ($0.ip, $0.hostname) })
             return (balancers + external).joined(separator: ",").orDefault("<pending>")
         default: return CellText.orNone(external.joined(separator: ","))

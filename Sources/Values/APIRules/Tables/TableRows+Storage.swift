@@ -16,11 +16,12 @@ extension TableRows {
             let isEnding = volume.metadata.deletionTimestamp != nil
             return [
                 name, .string(spec.capacity["storage"]?.string ?? "0"), .string(Self.modes(spec.accessModes)),
-                .string(spec.persistentVolumeReclaimPolicy), .string(isEnding ? "Terminating" : volume.status.phase),
+                .string(spec.persistentVolumeReclaimPolicy.rawValue),
+                .string(isEnding ? "Terminating" : volume.status.phase.rawValue),
                 .string(claim),
                 .string(volume.metadata.annotations[VolumeAnnotation.betaStorageClass] ?? spec.storageClassName),
                 .string(spec.volumeAttributesClassName ?? CellText.unset), .string(volume.status.reason), age,
-                .string(spec.volumeMode ?? CellText.unset),
+                .string(spec.volumeMode?.rawValue ?? CellText.unset),
             ]
         }
         rows.add(
@@ -34,12 +35,12 @@ extension TableRows {
             let isBound = !spec.volumeName.isEmpty
             let isEnding = claim.metadata.deletionTimestamp != nil
             return [
-                name, .string(isEnding ? "Terminating" : claim.status.phase), .string(spec.volumeName),
+                name, .string(isEnding ? "Terminating" : claim.status.phase.rawValue), .string(spec.volumeName),
                 .string(isBound ? claim.status.capacity["storage"]?.string ?? "0" : ""),
                 .string(isBound ? Self.modes(claim.status.accessModes) : ""),
                 .string(claim.metadata.annotations[VolumeAnnotation.betaStorageClass] ?? spec.storageClassName ?? ""),
                 .string(spec.volumeAttributesClassName ?? CellText.unset), age,
-                .string(spec.volumeMode ?? CellText.unset),
+                .string(spec.volumeMode?.rawValue ?? CellText.unset),
             ]
         }
         rows.add(
@@ -51,7 +52,8 @@ extension TableRows {
             let isDefault = storage.isDefault
             return [
                 isDefault ? .string("\(storage.metadata.name) (default)") : name, .string(storage.provisioner),
-                .string(storage.reclaimPolicy ?? "Delete"), .string(storage.volumeBindingMode ?? CellText.unset),
+                .string((storage.reclaimPolicy ?? .delete).rawValue),
+                .string(storage.volumeBindingMode?.rawValue ?? CellText.unset),
                 .bool(storage.allowVolumeExpansion ?? false), age,
             ]
         }
@@ -64,11 +66,10 @@ extension TableRows {
     }
 
     /// `RWO,ROX`, each once.
-    private static func modes(_ modes: [String]) -> String {
-        let short = [
-            "ReadWriteOnce": "RWO", "ReadOnlyMany": "ROX", "ReadWriteMany": "RWX", "ReadWriteOncePod": "RWOP",
+    private static func modes(_ modes: [CoreV1.PersistentVolumeAccessMode]) -> String {
+        let short: [(mode: CoreV1.PersistentVolumeAccessMode, name: String)] = [
+            (.readWriteOnce, "RWO"), (.readOnlyMany, "ROX"), (.readWriteMany, "RWX"), (.readWriteOncePod, "RWOP"),
         ]
-        let order = ["ReadWriteOnce", "ReadOnlyMany", "ReadWriteMany", "ReadWriteOncePod"]
-        return order.filter(modes.contains).compactMap { short[$0] }.joined(separator: ",")
+        return short.filter { modes.contains($0.mode) }.map(\.name).joined(separator: ",")
     }
 }

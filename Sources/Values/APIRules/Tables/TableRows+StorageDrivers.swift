@@ -17,7 +17,7 @@ extension TableRows {
                 name, .bool(spec.attachRequired ?? true), .bool(spec.podInfoOnMount ?? false),
                 .bool(spec.storageCapacity ?? false), .string(spec.tokenRequests.isEmpty ? CellText.unset : audiences),
                 .bool(spec.requiresRepublish ?? false),
-                .string(spec.volumeLifecycleModes.joined(separator: ",").orDefault(CellText.none)), age,
+                .string(spec.volumeLifecycleModes.map(\.rawValue).joined(separator: ",").orDefault(CellText.none)), age,
             ]
         }
         rows.add(StorageV1.CSINode.self, columns: [.objectName(), .integer("Drivers"), "Age"]) { node, name, age, _ in

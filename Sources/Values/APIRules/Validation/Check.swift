@@ -32,6 +32,18 @@ enum Check {
         return [.notSupported(path, value, supported)]
     }
 
+    /// Checks a required field that is an open enum.
+    static func oneOf<Value: OpenEnum>(_ value: Value, supported: [Value], at path: FieldPath) -> [FieldError] {
+        if value.isEmpty { return [.required(path)] }
+        return supported.contains(value) ? [] : [.notSupported(path, value, supported)]
+    }
+
+    /// Checks an optional field that is an open enum.
+    static func oneOf<Value: OpenEnum>(ifSet value: Value?, _ supported: [Value], _ path: FieldPath) -> [FieldError] {
+        guard let value, !supported.contains(value) else { return [] }
+        return [.notSupported(path, value, supported)]
+    }
+
     /// Applies one of `NameRules` to an optional field.
     static func name(ifSet value: String?, _ path: FieldPath, _ rule: (String) -> [String]) -> [FieldError] {
         value.map { Self.name($0, at: path, rule: rule) } ?? []
@@ -65,12 +77,12 @@ enum Check {
         for (index, expression) in selector.matchExpressions.enumerated() {
             let place = path.child("matchExpressions").index(index)
             switch expression.operator {
-            case "In", "NotIn":
+            case .in, .notIn:
                 if expression.values.isEmpty {
                     let detail = "must be specified when `operator` is 'In' or 'NotIn'"
                     errors.append(.required(place.child("values"), detail))
                 }
-            case "Exists", "DoesNotExist":
+            case .exists, .doesNotExist:
                 if !expression.values.isEmpty {
                     let detail = "may not be specified when `operator` is 'Exists' or 'DoesNotExist'"
                     errors.append(.forbidden(place.child("values"), detail))

@@ -25,16 +25,16 @@ enum NodeSelectorRules {
         var errors: [FieldError] = []
         let values = path.child("values")
         switch requirement.operator {
-        case "In", "NotIn":
+        case .in, .notIn:
             if requirement.values.isEmpty {
                 errors.append(.required(values, "must be specified when `operator` is 'In' or 'NotIn'"))
             }
-        case "Exists", "DoesNotExist":
+        case .exists, .doesNotExist:
             if !requirement.values.isEmpty {
                 let detail = "may not be specified when `operator` is 'Exists' or 'DoesNotExist'"
                 errors.append(.forbidden(values, detail))
             }
-        case "Gt", "Lt":
+        case .gt, .lt:
             if requirement.values.count != 1 {
                 errors.append(.required(values, "must be specified single value when `operator` is 'Lt' or 'Gt'"))
             }
@@ -48,7 +48,7 @@ enum NodeSelectorRules {
         var errors: [FieldError] = []
         let values = path.child("values")
         switch requirement.operator {
-        case "In", "NotIn":
+        case .in, .notIn:
             if requirement.values.count != 1 {
                 let detail = "must be only one value when `operator` is 'In' or 'NotIn' for node field selector"
                 errors.append(.required(values, detail))

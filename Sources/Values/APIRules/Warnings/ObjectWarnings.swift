@@ -49,7 +49,7 @@ package enum ObjectWarnings {
             guard !CoreV1.Node(underlying: object).spec.externalID.isEmpty else { return [] }
             return ["spec.externalID: this field is deprecated, and is unused by Kubernetes"]
         case DiscoveryV1.EndpointSlice.schema:
-            guard old == nil, DiscoveryV1.EndpointSlice(underlying: object).addressType == "FQDN" else { return [] }
+            guard old == nil, DiscoveryV1.EndpointSlice(underlying: object).addressType == .fqdn else { return [] }
             return ["spec.addressType: FQDN endpoints are deprecated"]
         case Unstructured.Object.schema: return Self.finalizers(of: object, from: old)
         case CoreV1.PersistentVolume.schema:
@@ -104,7 +104,7 @@ package enum ObjectWarnings {
             (spec, path) = (BatchV1.CronJob(underlying: object).spec.jobTemplate.spec, "spec.jobTemplate.spec")
         default: return []
         }
-        guard spec.completionMode == "Indexed", spec.completions ?? 0 > 100_000, spec.parallelism ?? 0 > 10_000 else {
+        guard spec.completionMode == .indexed, spec.completions ?? 0 > 100_000, spec.parallelism ?? 0 > 10_000 else {
             return []
         }
         return [

@@ -4,7 +4,7 @@ internal import KubernetesAPI
 enum PodPortWarnings {
     private struct Port: Hashable {
         var number: Int32
-        var transport: String
+        var transport: CoreV1.PortProtocol
     }
 
     /// - Parameter lists: the ports of each container, with the place of the list.

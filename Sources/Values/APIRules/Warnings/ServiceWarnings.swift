@@ -21,10 +21,10 @@ enum ServiceWarnings {
         for (index, range) in spec.loadBalancerSourceRanges.enumerated() {
             warnings += Self.form(of: range, "prefix", path.child("loadBalancerSourceRanges").index(index))
         }
-        if spec.type == "ExternalName", !spec.externalIPs.isEmpty {
+        if spec.type == .externalName, !spec.externalIPs.isEmpty {
             warnings.append(#"spec.externalIPs is ignored when spec.type is "ExternalName""#)
         }
-        if spec.type != "ExternalName", !spec.externalName.isEmpty {
+        if spec.type != .externalName, !spec.externalName.isEmpty {
             warnings.append(#"spec.externalName is ignored when spec.type is not "ExternalName""#)
         }
         return warnings

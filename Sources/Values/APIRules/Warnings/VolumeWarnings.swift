@@ -36,7 +36,7 @@ enum VolumeWarnings {
             let place = FieldPath("metadata.annotations").key(options)
             warnings.append(#"\#(place): deprecated since v1.31; use "mountOptions" attribute instead"#)
         }
-        if volume.spec.persistentVolumeReclaimPolicy == "Recycle" {
+        if volume.spec.persistentVolumeReclaimPolicy == .recycle {
             warnings.append(
                 "spec.persistentVolumeReclaimPolicy: The Recycle reclaim policy is deprecated. Instead, the "
                     + "recommended approach is to use dynamic provisioning."

@@ -18,14 +18,14 @@ package struct NodeTerm: Sendable {
 
     private static func holds(_ requirement: CoreV1.NodeSelectorRequirement, _ value: String?) -> Bool {
         switch requirement.operator {
-        case "In": return value.map(requirement.values.contains) ?? false
-        case "NotIn": return !(value.map(requirement.values.contains) ?? false)
-        case "Exists": return value != nil
-        case "DoesNotExist": return value == nil
-        case "Gt", "Lt":
+        case .in: return value.map(requirement.values.contains) ?? false
+        case .notIn: return !(value.map(requirement.values.contains) ?? false)
+        case .exists: return value != nil
+        case .doesNotExist: return value == nil
+        case .gt, .lt:
             guard let number = value.flatMap({ Int64($0) }), let bound = requirement.values.first.flatMap({ Int64($0) })
             else { return false }
-            return requirement.operator == "Gt" ? number > bound : number < bound
+            return requirement.operator == .gt ? number > bound : number < bound
         default: return false
         }
     }

@@ -16,7 +16,7 @@ extension PolicyV1.PodDisruptionBudgetStatus {
         var conditions = self.conditions
         let place = conditions.firstIndex { $0.type == Self.disruptionAllowed }
         var condition = place.map { conditions[$0] } ?? MetaV1.Condition { $0.type = Self.disruptionAllowed }
-        let value = isAllowed ? "True" : "False"
+        let value: MetaV1.ConditionStatus = isAllowed ? .true : .false
         if condition.status != value { condition.lastTransitionTime = MetaV1.Time(now) }
         condition.status = value
         condition.observedGeneration = self.observedGeneration

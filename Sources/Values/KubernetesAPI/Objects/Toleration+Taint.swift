@@ -4,8 +4,8 @@ extension CoreV1.Toleration {
         guard self.effect.isEmpty || self.effect == taint.effect else { return false }
         guard self.key.isEmpty || self.key == taint.key else { return false }
         switch self.operator {
-        case "Exists": return true
-        case "", "Equal": return !self.key.isEmpty && self.value == taint.value
+        case .exists: return true
+        case .unset, .equal: return !self.key.isEmpty && self.value == taint.value
         default: return false
         }
     }

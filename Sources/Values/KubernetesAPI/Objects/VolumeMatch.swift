@@ -25,8 +25,8 @@ package struct VolumeMatch: Sendable {
 
     private func suffices(_ volume: CoreV1.PersistentVolume) -> Bool {
         guard volume.spec.claimRef == nil, volume.metadata.deletionTimestamp == nil else { return false }
-        guard volume.status.phase == "Available", self.isClassRight(volume) else { return false }
-        guard (volume.spec.volumeMode ?? "Filesystem") == (self.claim.spec.volumeMode ?? "Filesystem") else {
+        guard volume.status.phase == .available, self.isClassRight(volume) else { return false }
+        guard (volume.spec.volumeMode ?? .filesystem) == (self.claim.spec.volumeMode ?? .filesystem) else {
             return false
         }
         guard Set(self.claim.spec.accessModes).isSubset(of: volume.spec.accessModes) else { return false }

@@ -24,7 +24,7 @@ package enum PodResources {
             let own = part(container.resources).mapValues(\.amount)
             let together = Self.add(sidecars, own)
             starting.merge(together) { max($0, $1) }
-            if container.restartPolicy == "Always" { sidecars = together }
+            if container.restartPolicy == .always { sidecars = together }
         }
         let running = spec.containers.reduce(sidecars) { Self.add($0, part($1.resources).mapValues(\.amount)) }
         return running.merging(starting) { max($0, $1) }

@@ -7,7 +7,7 @@ package enum QuotaScope {
         let scopes = spec.scopes.map { scope in
             CoreV1.ScopedResourceSelectorRequirement {
                 $0.scopeName = scope
-                $0.operator = "Exists"
+                $0.operator = .exists
             }
         }
         let all = scopes + (spec.scopeSelector?.matchExpressions ?? [])
@@ -19,19 +19,19 @@ package enum QuotaScope {
 
     private static func holds(_ scope: CoreV1.ScopedResourceSelectorRequirement, _ pod: CoreV1.Pod) -> Bool {
         switch scope.scopeName {
-        case "Terminating": return (pod.spec.activeDeadlineSeconds ?? -1) >= 0
-        case "NotTerminating": return (pod.spec.activeDeadlineSeconds ?? -1) < 0
-        case "BestEffort": return QualityOfService.of(pod.spec) == .bestEffort
-        case "NotBestEffort": return QualityOfService.of(pod.spec) != .bestEffort
-        case "PriorityClass":
+        case .terminating: return (pod.spec.activeDeadlineSeconds ?? -1) >= 0
+        case .notTerminating: return (pod.spec.activeDeadlineSeconds ?? -1) < 0
+        case .bestEffort: return CoreV1.PodQOSClass.of(pod.spec) == .bestEffort
+        case .notBestEffort: return CoreV1.PodQOSClass.of(pod.spec) != .bestEffort
+        case .priorityClass:
             let name = pod.spec.priorityClassName
             switch scope.operator {
-            case "In": return scope.values.contains(name)
-            case "NotIn": return !scope.values.contains(name)
-            case "DoesNotExist": return name.isEmpty
+            case .in: return scope.values.contains(name)
+            case .notIn: return !scope.values.contains(name)
+            case .doesNotExist: return name.isEmpty
             default: return !name.isEmpty
             }
-        case "CrossNamespacePodAffinity": return Self.looksAcross(pod.spec.affinity)
+        case .crossNamespacePodAffinity: return Self.looksAcross(pod.spec.affinity)
         default: return false
         }
     }

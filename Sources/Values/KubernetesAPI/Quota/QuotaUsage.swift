@@ -62,7 +62,7 @@ package enum QuotaUsage {
 
     /// Returns false for a pod that has finished or is overdue for deletion, which counts only toward `count/pods`.
     private static func isAlive(_ pod: CoreV1.Pod, _ now: Instant) -> Bool {
-        guard pod.status.phase != "Failed", pod.status.phase != "Succeeded" else { return false }
+        guard pod.status.phase != .failed, pod.status.phase != .succeeded else { return false }
         guard let deletion = pod.metadata.deletionTimestamp, let seconds = pod.metadata.deletionGracePeriodSeconds
         else {
             return true
@@ -86,8 +86,8 @@ package enum QuotaUsage {
     private static func service(_ service: CoreV1.Service) -> [String: Quantity] {
         let ports = Int64(service.spec.ports.count)
         switch service.spec.type {
-        case "NodePort": return ["services.nodeports": Quantity(ports), "services.loadbalancers": .zero]
-        case "LoadBalancer":
+        case .nodePort: return ["services.nodeports": Quantity(ports), "services.loadbalancers": .zero]
+        case .loadBalancer:
             let given = Int64(service.spec.ports.count { $0.nodePort != 0 })
             let hasAll = service.spec.allocateLoadBalancerNodePorts ?? true
             return ["services.nodeports": Quantity(hasAll ? ports : given), "services.loadbalancers": Quantity(1)]

@@ -37,7 +37,7 @@ extension ResourceDefinition {
             singular: names.singular,
             shortNames: names.shortNames,
             categories: names.categories,
-            isNamespaced: definition.spec.scope == "Namespaced",
+            isNamespaced: definition.spec.scope == .namespaced,
             verbs: Self.verbs,
             subresources: subresources,
             storagePrefix: "/registry/\(definition.spec.group)/\(names.plural)",
@@ -74,7 +74,7 @@ extension ResourceDefinition {
 
 extension APIExtensionsV1.CustomResourceDefinition {
     /// True if the condition has the status `True`.
-    package func isTrue(_ condition: String) -> Bool {
-        self.status.conditions.contains { $0.type == condition && $0.status == "True" }
+    package func isTrue(_ condition: APIExtensionsV1.CustomResourceDefinitionConditionType) -> Bool {
+        self.status.conditions.contains { $0.type == condition && $0.status == .true }
     }
 }

@@ -17,7 +17,7 @@ package struct ResourceStrategy: Hashable, Sendable {
         (self.resetPaths[""] ?? []).filter { $0 != "spec" && !($0 == "status" && self.keepsFirstStatus) }
     }
     /// The propagation policy for a delete that specifies none; nil if propagation is not supported (events).
-    package var defaultPropagation: PropagationPolicy? = .background
+    package var defaultPropagation: MetaV1.DeletionPropagation? = .background
     /// True if deletion has a grace period (pods).
     package var isDeletedGracefully = false
 }

@@ -155,7 +155,7 @@ extension ResourceTable {
 
         /// The propagation policy of a delete that names none; nil where propagation is not supported.
         @discardableResult @inline(never)
-        func defaultPropagation(_ policy: PropagationPolicy?) -> Entry {
+        func defaultPropagation(_ policy: MetaV1.DeletionPropagation?) -> Entry {
             self.definition.strategy.defaultPropagation = policy
             return self
         }

@@ -46,10 +46,10 @@ package struct LabelSelector: Hashable, Sendable {
         for expression in selector.matchExpressions {
             let match: LabelRequirement.Operator
             switch expression.operator {
-            case "In": match = .isIn
-            case "NotIn": match = .isNotIn
-            case "Exists": match = .exists
-            case "DoesNotExist": match = .doesNotExist
+            case .in: match = .isIn
+            case .notIn: match = .isNotIn
+            case .exists: match = .exists
+            case .doesNotExist: match = .doesNotExist
             default: throw SelectorError(.syntax, "\"\(expression.operator)\" is not a valid label selector operator")
             }
             requirements.append(try LabelRequirement(key: expression.key, operator: match, values: expression.values))

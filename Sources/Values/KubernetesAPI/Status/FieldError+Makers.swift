@@ -1,4 +1,7 @@
 extension FieldError {
+    /// A string or an open enum.
+    package typealias Text = CustomStringConvertible & ExpressibleByStringLiteral
+
     /// A `Required` error: the field is missing.
     package static func required(_ field: FieldPath, _ detail: String = "") -> FieldError {
         FieldError(.required, field, nil, detail)
@@ -10,8 +13,8 @@ extension FieldError {
     }
 
     /// An `Invalid` error that shows a string value.
-    package static func invalid(_ field: FieldPath, _ value: String, _ detail: String) -> FieldError {
-        FieldError(.invalid, field, .string(value), detail)
+    package static func invalid(_ field: FieldPath, _ value: some Text, _ detail: String) -> FieldError {
+        FieldError(.invalid, field, .string(value.description), detail)
     }
 
     /// An `Invalid` error without the value, for cases where showing it would not help.
@@ -20,8 +23,10 @@ extension FieldError {
     }
 
     /// - Parameter supported: the valid values, in the order that the message lists them.
-    package static func notSupported(_ field: FieldPath, _ value: String, _ supported: [String]) -> FieldError {
-        .notSupported(field, .string(value), supported)
+    package static func notSupported<Value: Text>(_ field: FieldPath, _ value: Value, _ supported: [Value])
+        -> FieldError
+    {
+        .notSupported(field, .string(value.description), supported.map(\.description))
     }
 
     /// - Parameter supported: the valid values, in the order that the message lists them.

@@ -13,12 +13,19 @@ extension GoSyntax {
         "[]\(type)" + Self.elements(values.map(Self.quoted))
     }
 
+    /// Formats a slice of an open enum, which has this type in Go.
+    package static func list(_ values: [some OpenEnum], of type: String) -> String {
+        Self.list(values.map(\.rawValue), of: type)
+    }
+
     /// `[]int32{1, 2}`
     package static func list(_ values: [Int32]) -> String { "[]int32" + Self.elements(values.map { "\($0)" }) }
 
     /// `v1.LabelSelector{MatchLabels:map[string]string{…}, MatchExpressions:[]v1.LabelSelectorRequirement(nil)}`
     package static func selector(_ selector: MetaV1.LabelSelector) -> String {
-        let expressions = selector.matchExpressions.map { (key: $0.key, operator: $0.operator, values: $0.values) }
+        let expressions = selector.matchExpressions.map {
+            (key: $0.key, operator: $0.operator.rawValue, values: $0.values)
+        }
         let list = Self.requirements(expressions, of: "v1.LabelSelectorRequirement")
         return "v1.LabelSelector{MatchLabels:\(Self.map(selector.matchLabels)), MatchExpressions:\(list)}"
     }
@@ -45,7 +52,7 @@ extension GoSyntax {
     package static func term(_ term: CoreV1.NodeSelectorTerm) -> String {
         func list(_ requirements: [CoreV1.NodeSelectorRequirement]) -> String {
             Self.requirements(
-                requirements.map { (key: $0.key, operator: $0.operator, values: $0.values) },
+                requirements.map { (key: $0.key, operator: $0.operator.rawValue, values: $0.values) },
                 of: "core.NodeSelectorRequirement"
             )
         }

@@ -61,7 +61,7 @@ extension StatusError {
             $0.kind = kind.kind
             $0.causes = errors.map { error in
                 MetaV1.StatusCause {
-                    $0.reason = error.code.rawValue
+                    $0.reason = MetaV1.CauseType(rawValue: error.code.rawValue)
                     $0.message = error.body
                     $0.field = error.field.description
                 }

@@ -12,7 +12,7 @@ package struct StatusError: Error, Hashable, Sendable {
 
     /// Creates a failure. The HTTP status code defaults to that of the reason.
     package init(
-        _ reason: StatusReason,
+        _ reason: MetaV1.StatusReason,
         _ message: String,
         details: MetaV1.StatusDetails? = nil,
         code: Int? = nil
@@ -20,14 +20,14 @@ package struct StatusError: Error, Hashable, Sendable {
         self.status = MetaV1.Status {
             $0.status = "Failure"
             $0.message = message
-            $0.reason = reason.rawValue
+            $0.reason = reason
             $0.details = details
             $0.code = Int32(clamping: code ?? reason.httpStatus)
         }
     }
 
-    /// The reason; `.unknown` if this version does not recognize it.
-    package var reason: StatusReason { StatusReason(rawValue: self.status.reason) ?? .unknown }
+    /// The reason, which may be one that this version has no name for.
+    package var reason: MetaV1.StatusReason { self.status.reason }
     /// The text that people read.
     package var message: String { self.status.message }
     /// The HTTP status.

@@ -8,7 +8,7 @@ struct AuditPolicy: Sendable {
     /// The audit policy's decision for one request.
     struct Verdict: Sendable {
         var level = Level.none
-        var omittedStages: Set<AuditStage> = []
+        var omittedStages: Set<AuditV1.Stage> = []
         var omitsManagedFields = false
     }
 
@@ -56,7 +56,7 @@ struct AuditPolicy: Sendable {
     private static func check(_ policy: AuditV1.Policy) throws {
         guard !policy.rules.isEmpty else { throw AuditError(description: "audit policy: it has no rules") }
         for (index, rule) in policy.rules.enumerated() {
-            guard Level(rawValue: rule.level) != nil else {
+            guard Level(rawValue: rule.level.rawValue) != nil else {
                 throw AuditError(
                     description: "audit policy: rules[\(index)].level: unsupported level \"\(rule.level)\""
                 )
@@ -69,7 +69,7 @@ struct AuditPolicy: Sendable {
             }
         }
         for stage in policy.omitStages + policy.rules.flatMap(\.omitStages)
-        where AuditStage(rawValue: stage) == nil {
+        where ![.requestReceived, .responseStarted, .responseComplete, .panic].contains(stage) {
             throw AuditError(description: "audit policy: unsupported stage \"\(stage)\"")
         }
     }
@@ -83,8 +83,8 @@ struct AuditPolicy: Sendable {
 extension AuditPolicy.Rule {
     fileprivate init(_ rule: AuditV1.PolicyRule, of policy: AuditV1.Policy) {
         self.verdict = AuditPolicy.Verdict(
-            level: AuditPolicy.Level(rawValue: rule.level) ?? .none,
-            omittedStages: Set((policy.omitStages + rule.omitStages).compactMap(AuditStage.init(rawValue:))),
+            level: AuditPolicy.Level(rawValue: rule.level.rawValue) ?? .none,
+            omittedStages: Set(policy.omitStages + rule.omitStages),
             omitsManagedFields: rule.omitManagedFields ?? policy.omitManagedFields
         )
         self.users = TextSet(rule.users)

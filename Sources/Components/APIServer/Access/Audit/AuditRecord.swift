@@ -1,5 +1,6 @@
 internal import Core
 internal import Documents
+internal import KubernetesAPI
 internal import Synchronization
 internal import Transport
 
@@ -42,7 +43,7 @@ final class AuditRecord: Sendable {
     }
 
     /// The event of a stage, as a line of JSON.
-    func line(_ stage: AuditStage, _ response: ServerResponse?, now: Instant) -> [UInt8] {
+    func line(_ stage: AuditV1.Stage, _ response: ServerResponse?, now: Instant) -> [UInt8] {
         let state = self.state.withLock { $0 }
         var event: JSONObject = [
             "kind": "Event", "apiVersion": "audit.k8s.io/v1", "level": .string(self.verdict.level.rawValue),

@@ -1,4 +1,5 @@
 internal import Core
+internal import KubernetesAPI
 internal import Transport
 
 /// Logs requests according to the audit policy.
@@ -38,7 +39,7 @@ struct AuditTrail: Sendable {
         )
     }
 
-    private func write(_ record: AuditRecord, stage: AuditStage, response: ServerResponse?) {
+    private func write(_ record: AuditRecord, stage: AuditV1.Stage, response: ServerResponse?) {
         guard !record.verdict.omittedStages.contains(stage) else { return }
         self.log.write(record.line(stage, response, now: self.clock.now()))
     }

@@ -12,7 +12,7 @@ struct BootstrapTokens: TokenVerifier {
         guard let token = BootstrapToken(token) else { return nil }
         let (namespace, name) = (BootstrapToken.namespace, BootstrapToken.secretName(id: token.id))
         guard let secret = try await self.stored.find(CoreV1.Secret.self, namespace: namespace, name: name),
-            secret.type == BootstrapToken.secretType, secret.metadata.deletionTimestamp == nil,
+            secret.type == .bootstrapToken, secret.metadata.deletionTimestamp == nil,
             let record = BootstrapToken.Record(secretName: name, data: secret.data),
             SameText.isSame(record.token.secret.utf8, token.secret.utf8),
             record.allows(.authentication, at: self.clock.now()),

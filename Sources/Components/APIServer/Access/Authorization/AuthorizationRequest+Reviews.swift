@@ -10,7 +10,7 @@ extension AuthorizationRequest {
             $0.requirements = self.fields.map { field in
                 MetaV1.FieldSelectorRequirement {
                     $0.key = field.field
-                    $0.operator = field.isEqual ? "In" : "NotIn"
+                    $0.operator = field.isEqual ? .in : .notIn
                     $0.values = [field.value]
                 }
             }
@@ -36,8 +36,8 @@ extension AuthorizationRequest {
     mutating func read(_ fields: AuthorizationV1.FieldSelectorAttributes?) {
         guard let fields else { return }
         self.fields = (try? FieldSelector.requirements(of: fields.rawSelector)) ?? []
-        for asked in fields.requirements where ["In", "NotIn"].contains(asked.operator) && asked.values.count == 1 {
-            let query = FieldSelector.query(asked.key, isEqual: asked.operator == "In", asked.values[0])
+        for asked in fields.requirements where [.in, .notIn].contains(asked.operator) && asked.values.count == 1 {
+            let query = FieldSelector.query(asked.key, isEqual: asked.operator == .in, asked.values[0])
             // A key that itself parses as a selector is not a field name, and is dropped.
             self.fields += ((try? FieldSelector.requirements(of: query)) ?? []).filter { $0.field == asked.key }
         }
@@ -57,22 +57,22 @@ extension AuthorizationRequest {
 
 extension LabelRequirement.Operator {
     /// The operator's name in a review; nil for the operators that only queries support.
-    fileprivate var reviewed: String? {
+    fileprivate var reviewed: MetaV1.SelectorOperator? {
         switch self {
-        case .isIn, .equals, .doubleEquals: "In"
-        case .isNotIn, .notEquals: "NotIn"
-        case .exists: "Exists"
-        case .doesNotExist: "DoesNotExist"
+        case .isIn, .equals, .doubleEquals: .in
+        case .isNotIn, .notEquals: .notIn
+        case .exists: .exists
+        case .doesNotExist: .doesNotExist
         case .isGreater, .isLess: nil
         }
     }
 
-    fileprivate init?(reviewed name: String) {
+    fileprivate init?(reviewed name: MetaV1.SelectorOperator) {
         switch name {
-        case "In": self = .isIn
-        case "NotIn": self = .isNotIn
-        case "Exists": self = .exists
-        case "DoesNotExist": self = .doesNotExist
+        case .in: self = .isIn
+        case .notIn: self = .isNotIn
+        case .exists: self = .exists
+        case .doesNotExist: self = .doesNotExist
         default: return nil
         }
     }

@@ -24,8 +24,8 @@ struct FlowMatcher {
         guard let schema = self.schemas.first(where: { $0.matches(request) }) else { return nil }
         let distinguisher =
             switch schema.distinguisher {
-            case "ByUser": request.user.name
-            case "ByNamespace": request.info.namespace
+            case .byUser: request.user.name
+            case .byNamespace: request.info.namespace
             default: ""
             }
         return Flow(
@@ -42,14 +42,14 @@ private struct Schema {
     var name: String
     var uid: String
     var level: String
-    var distinguisher: String
+    var distinguisher: FlowControlV1.FlowDistinguisherMethodType
     var rules: [Rule]
 
     init(_ schema: FlowControlV1.FlowSchema) {
         self.name = schema.metadata.name
         self.uid = schema.metadata.uid
         self.level = schema.spec.priorityLevelConfiguration.name
-        self.distinguisher = schema.spec.distinguisherMethod?.type ?? ""
+        self.distinguisher = schema.spec.distinguisherMethod?.type ?? .unset
         self.rules = schema.spec.rules.map { rule in
             Rule(
                 subjects: rule.subjects.compactMap { Subject($0) },
@@ -84,13 +84,13 @@ private enum Subject {
     /// Nil where it names nobody.
     init?(_ subject: FlowControlV1.Subject) {
         switch subject.kind {
-        case "User":
+        case .user:
             guard let name = subject.user?.name else { return nil }
             self = name == "*" ? .everybody : .user(name)
-        case "Group":
+        case .group:
             guard let name = subject.group?.name else { return nil }
             self = name == "*" ? .everybody : .group(name)
-        case "ServiceAccount":
+        case .serviceAccount:
             guard let account = subject.serviceAccount else { return nil }
             let prefix = "system:serviceaccount:\(account.namespace):"
             self = account.name == "*" ? .accounts(prefix: prefix) : .user(prefix + account.name)

@@ -22,11 +22,11 @@ extension FlowTable {
         hand: Int32 = 0
     ) -> FlowControlV1.PriorityLevelConfiguration {
         Self.level(name) {
-            $0.type = "Limited"
+            $0.type = .limited
             $0.limited = FlowControlV1.LimitedPriorityLevelConfiguration {
                 $0.nominalConcurrencyShares = shares
                 $0.lendablePercent = lendable
-                $0.limitResponse.type = queues == 0 ? "Reject" : "Queue"
+                $0.limitResponse.type = queues == 0 ? .reject : .queue
                 guard queues > 0 else { return }
                 $0.limitResponse.queuing = FlowControlV1.QueuingConfiguration {
                     $0.queues = queues
@@ -42,7 +42,7 @@ extension FlowTable {
         _ name: String,
         level: String,
         precedence: Int32,
-        method: String,
+        method: FlowControlV1.FlowDistinguisherMethodType,
         subjects: [FlowControlV1.Subject],
         rules: [FlowControlV1.ResourcePolicyRule],
         paths: (verbs: [String], urls: [String])? = nil
@@ -88,21 +88,21 @@ extension FlowTable {
 
     static func user(_ name: String) -> FlowControlV1.Subject {
         FlowControlV1.Subject {
-            $0.kind = "User"
+            $0.kind = .user
             $0.user = FlowControlV1.UserSubject { $0.name = name }
         }
     }
 
     static func group(_ name: String) -> FlowControlV1.Subject {
         FlowControlV1.Subject {
-            $0.kind = "Group"
+            $0.kind = .group
             $0.group = FlowControlV1.GroupSubject { $0.name = name }
         }
     }
 
     static func account(_ namespace: String, _ name: String) -> FlowControlV1.Subject {
         FlowControlV1.Subject {
-            $0.kind = "ServiceAccount"
+            $0.kind = .serviceAccount
             $0.serviceAccount = FlowControlV1.ServiceAccountSubject {
                 $0.namespace = namespace
                 $0.name = name

@@ -20,7 +20,7 @@ enum FlowTable {
     static var levels: [FlowControlV1.PriorityLevelConfiguration] {
         [
             Self.level("exempt") {
-                $0.type = "Exempt"
+                $0.type = .exempt
                 $0.exempt = FlowControlV1.ExemptPriorityLevelConfiguration {
                     $0.nominalConcurrencyShares = 0
                     $0.lendablePercent = 0
@@ -42,7 +42,7 @@ enum FlowTable {
             _ name: String,
             level: String,
             precedence: Int32,
-            method: String,
+            method: FlowControlV1.FlowDistinguisherMethodType,
             subjects: [FlowControlV1.Subject]
         ) -> FlowControlV1.FlowSchema {
             Self.schema(
@@ -67,12 +67,12 @@ enum FlowTable {
         let probes = (["get"], ["/healthz", "/readyz", "/livez"])
         let kubeletLeases = Self.rule(["*"], group: "coordination.k8s.io", resources: ["leases"])
         return [
-            whole("exempt", level: "exempt", precedence: 1, method: "", subjects: [Self.group("system:masters")]),
+            whole("exempt", level: "exempt", precedence: 1, method: .unset, subjects: [Self.group("system:masters")]),
             Self.schema(
                 "probes",
                 level: "exempt",
                 precedence: 2,
-                method: "",
+                method: .unset,
                 subjects: Self.everybody,
                 rules: [],
                 paths: probes
@@ -81,7 +81,7 @@ enum FlowTable {
                 "system-leader-election",
                 level: "leader-election",
                 precedence: 100,
-                method: "ByUser",
+                method: .byUser,
                 subjects: electors,
                 rules: [Self.leases]
             ),
@@ -89,7 +89,7 @@ enum FlowTable {
                 "endpoint-controller",
                 level: "workload-high",
                 precedence: 150,
-                method: "ByUser",
+                method: .byUser,
                 subjects: [Self.controllers] + endpointAccounts,
                 rules: [endpoints]
             ),
@@ -97,7 +97,7 @@ enum FlowTable {
                 "workload-leader-election",
                 level: "leader-election",
                 precedence: 200,
-                method: "ByUser",
+                method: .byUser,
                 subjects: [Self.systemAccounts],
                 rules: [locks, Self.leases]
             ),
@@ -105,41 +105,41 @@ enum FlowTable {
                 "system-node-high",
                 level: "node-high",
                 precedence: 400,
-                method: "ByUser",
+                method: .byUser,
                 subjects: kubelets,
                 rules: [nodes, kubeletLeases]
             ),
-            whole("system-nodes", level: "system", precedence: 500, method: "ByUser", subjects: kubelets),
+            whole("system-nodes", level: "system", precedence: 500, method: .byUser, subjects: kubelets),
             whole(
                 "kube-controller-manager",
                 level: "workload-high",
                 precedence: 800,
-                method: "ByNamespace",
+                method: .byNamespace,
                 subjects: [Self.controllers]
             ),
             whole(
                 "kube-scheduler",
                 level: "workload-high",
                 precedence: 800,
-                method: "ByNamespace",
+                method: .byNamespace,
                 subjects: [Self.user("system:kube-scheduler")]
             ),
             whole(
                 "kube-system-service-accounts",
                 level: "workload-high",
                 precedence: 900,
-                method: "ByNamespace",
+                method: .byNamespace,
                 subjects: [Self.systemAccounts]
             ),
-            whole("service-accounts", level: "workload-low", precedence: 9_000, method: "ByUser", subjects: accounts),
+            whole("service-accounts", level: "workload-low", precedence: 9_000, method: .byUser, subjects: accounts),
             whole(
                 "global-default",
                 level: "global-default",
                 precedence: 9_900,
-                method: "ByUser",
+                method: .byUser,
                 subjects: Self.everybody
             ),
-            whole("catch-all", level: "catch-all", precedence: 10_000, method: "ByUser", subjects: Self.everybody),
+            whole("catch-all", level: "catch-all", precedence: 10_000, method: .byUser, subjects: Self.everybody),
         ]
     }
 }

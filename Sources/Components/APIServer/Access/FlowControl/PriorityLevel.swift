@@ -21,12 +21,12 @@ struct PriorityLevel: Hashable, Sendable {
     init(_ object: FlowControlV1.PriorityLevelConfiguration) {
         self.name = object.metadata.name
         self.uid = object.metadata.uid
-        self.isExempt = object.spec.type == "Exempt"
+        self.isExempt = object.spec.type == .exempt
         if let limited = object.spec.limited {
             self.shares = Int(limited.nominalConcurrencyShares ?? 30)
             self.lendablePercent = Int(limited.lendablePercent ?? 0)
             self.borrowingPercent = limited.borrowingLimitPercent.map { Int($0) }
-            if limited.limitResponse.type == "Queue", let queuing = limited.limitResponse.queuing {
+            if limited.limitResponse.type == .queue, let queuing = limited.limitResponse.queuing {
                 self.shape = FairQueues.Shape(
                     queues: min(max(Int(queuing.queues), 1), 10_000),
                     handSize: max(Int(queuing.handSize), 1),

@@ -44,7 +44,7 @@ struct LimitRanger: AdmissionStep {
     private static func setDefaults(_ pod: inout CoreV1.Pod, _ range: CoreV1.LimitRange) {
         var requests: [String: Resource.Quantity] = [:]
         var limits: [String: Resource.Quantity] = [:]
-        for item in range.spec.limits where item.type == "Container" {
+        for item in range.spec.limits where item.type == .container {
             requests.merge(item.defaultRequest) { _, new in new }
             limits.merge(item.default) { _, new in new }
         }
@@ -82,14 +82,14 @@ struct LimitRanger: AdmissionStep {
 
     private static func faults(of pod: CoreV1.Pod, _ item: CoreV1.LimitRangeItem) -> [String] {
         switch item.type {
-        case "Container":
+        case .container:
             return (pod.spec.containers + pod.spec.initContainers).flatMap {
                 LimitRangeCheck(item).faults(
                     requests: $0.resources.requests.mapValues(\.amount),
                     limits: $0.resources.limits.mapValues(\.amount)
                 )
             }
-        case "Pod":
+        case .pod:
             return LimitRangeCheck(item).faults(
                 requests: PodResources.requests(of: pod.spec),
                 limits: PodResources.limits(of: pod.spec)
@@ -99,7 +99,7 @@ struct LimitRanger: AdmissionStep {
     }
 
     private static func faults(of claim: CoreV1.PersistentVolumeClaim, _ item: CoreV1.LimitRangeItem) -> [String] {
-        guard item.type == "PersistentVolumeClaim" else { return [] }
+        guard item.type == .persistentVolumeClaim else { return [] }
         return LimitRangeCheck(item).faultsOfRequests(claim.spec.resources.requests.mapValues(\.amount))
     }
 }

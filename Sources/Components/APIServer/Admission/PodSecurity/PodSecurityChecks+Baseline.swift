@@ -27,11 +27,11 @@ extension PodSecurityChecks {
     private static let appArmorAnnotation = "container.apparmor.security.beta.kubernetes.io/"
 
     static func appArmor(_ pod: PodUnderCheck) -> PodSecurityViolation? {
-        let allowed: TextSet = ["RuntimeDefault", "Localhost"]
+        let allowed: [CoreV1.ProfileType] = [.runtimeDefault, .localhost]
         var bad: TextSet = []
         func isBad(_ profile: CoreV1.AppArmorProfile?) -> Bool {
             guard let profile, !allowed.contains(profile.type) else { return false }
-            bad.insert(profile.type)
+            bad.insert(profile.type.rawValue)
             return true
         }
         let isPodBad = isBad(pod.security?.appArmorProfile)
@@ -114,8 +114,8 @@ extension PodSecurityChecks {
     static func procMount(_ pod: PodUnderCheck) -> PodSecurityViolation? {
         var bad: TextSet = []
         let names = pod.names { container in
-            guard let mount = container.security?.procMount, mount != "Default" else { return false }
-            bad.insert(mount)
+            guard let mount = container.security?.procMount, mount != .default else { return false }
+            bad.insert(mount.rawValue)
             return true
         }
         guard !names.isEmpty else { return nil }
@@ -159,8 +159,8 @@ extension PodSecurityChecks {
     static func seccompType(_ pod: PodUnderCheck) -> PodSecurityViolation? {
         var bad: TextSet = []
         func isBad(_ profile: CoreV1.SeccompProfile?) -> Bool {
-            guard let type = profile?.type, type != "RuntimeDefault", type != "Localhost" else { return false }
-            bad.insert(type)
+            guard let type = profile?.type, type != .runtimeDefault, type != .localhost else { return false }
+            bad.insert(type.rawValue)
             return true
         }
         let isPodBad = isBad(pod.security?.seccompProfile)

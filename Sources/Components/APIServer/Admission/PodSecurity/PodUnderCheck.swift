@@ -28,7 +28,7 @@ struct PodUnderCheck {
             }
     }
 
-    var isWindows: Bool { self.spec.os?.name == "windows" }
+    var isWindows: Bool { self.spec.os?.name == .windows }
 
     /// The names of the containers that a test finds.
     func names(where test: (Container) -> Bool) -> [String] {

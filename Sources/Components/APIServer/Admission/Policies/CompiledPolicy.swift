@@ -67,5 +67,5 @@ struct CompiledPolicy: Sendable {
     }
 
     var name: String { self.policy.metadata.name }
-    var ignoresFailures: Bool { self.policy.spec.failurePolicy == "Ignore" }
+    var ignoresFailures: Bool { self.policy.spec.failurePolicy == .ignore }
 }

@@ -54,7 +54,7 @@ struct PolicyParameters: Sendable {
         } else {
             throw Fault(text: "one of name or selector must be provided")
         }
-        if found.isEmpty, reference.parameterNotFoundAction == "Deny" {
+        if found.isEmpty, reference.parameterNotFoundAction == .deny {
             throw Fault(text: "no params found for policy binding with `Deny` parameterNotFoundAction")
         }
         let wanted = GroupVersionKind(apiVersion: kind.apiVersion, kind: kind.kind)

@@ -4,7 +4,7 @@ internal import Wire
 /// A policy's denial of a write, with the reason.
 struct PolicyRefusal: Sendable {
     /// The status reason; nil means `Invalid`.
-    var reason: String?
+    var reason: MetaV1.StatusReason?
     var message: String
     /// The index of the validation in its policy.
     var index = 0
@@ -18,12 +18,12 @@ struct PolicyRefusal: Sendable {
         let with = binding.map { " with binding '\($0)'" } ?? ""
         let message = "ValidatingAdmissionPolicy '\(policy)'\(with) denied request: \(self.message)"
         var error = attributes.forbidden(message)
-        let reason = self.reason ?? StatusReason.invalid.rawValue
+        let reason = self.reason ?? .invalid
         error.status.reason = reason
         switch reason {
-        case StatusReason.forbidden.rawValue: error.status.code = 403
-        case StatusReason.unauthorized.rawValue: error.status.code = 401
-        case StatusReason.requestEntityTooLarge.rawValue: error.status.code = 413
+        case .forbidden: error.status.code = 403
+        case .unauthorized: error.status.code = 401
+        case .requestEntityTooLarge: error.status.code = 413
         default: error.status.code = 422
         }
         var details = error.status.details ?? MetaV1.StatusDetails()

@@ -156,8 +156,8 @@ struct ValidatingPolicies: AdmissionStep {
         for refusal in outcome.refusals {
             for action in binding.spec.validationActions {
                 switch action {
-                case "Deny": refused = refused ?? refusal.error(policy, binding: name, attributes)
-                case "Audit": Self.note(refusal, policy: policy, binding: binding, attributes: attributes)
+                case .deny: refused = refused ?? refusal.error(policy, binding: name, attributes)
+                case .audit: Self.note(refusal, policy: policy, binding: binding, attributes: attributes)
                 default:
                     let start = "Validation failed for ValidatingAdmissionPolicy '\(policy)' with binding '\(name)'"
                     attributes.notes.warn("\(start): \(refusal.message)")
@@ -181,7 +181,7 @@ struct ValidatingPolicies: AdmissionStep {
             .object([
                 "message": .string(refusal.message), "policy": .string(policy),
                 "binding": .string(binding.metadata.name), "expressionIndex": .integer(Int64(refusal.index)),
-                "validationActions": .array(binding.spec.validationActions.map { .string($0) }),
+                "validationActions": .array(binding.spec.validationActions.map { .string($0.rawValue) }),
             ])
         ])
         attributes.notes.annotate(Self.failureKey, value.text)

@@ -5,7 +5,6 @@ internal import Wire
 /// Fills the token into a Secret of type `kubernetes.io/service-account-token`, so that it is available at once. If the
 /// service account does not exist, the controller deletes the Secret.
 struct AccountSecretTokens: AdmissionStep {
-    private static let type = "kubernetes.io/service-account-token"
     private static let nameAnnotation = "kubernetes.io/service-account.name"
     private static let uidAnnotation = "kubernetes.io/service-account.uid"
 
@@ -16,7 +15,7 @@ struct AccountSecretTokens: AdmissionStep {
 
     func admit(_ attributes: inout AdmissionAttributes) async throws {
         guard attributes.operation != .delete, let secret = attributes.object(as: CoreV1.Secret.self),
-            secret.type == Self.type, secret.data["token"]?.isEmpty ?? true,
+            secret.type == .serviceAccountToken, secret.data["token"]?.isEmpty ?? true,
             let name = secret.metadata.annotations[Self.nameAnnotation],
             let account = try await self.stored.find(
                 CoreV1.ServiceAccount.self,

@@ -3,8 +3,6 @@ internal import Core
 internal import KubernetesAPI
 
 extension ServiceAllocation {
-    private static let singleStack = "SingleStack"
-
     /// Sets `ipFamilyPolicy` and `ipFamilies` from the Service's spec and the cluster's IP families.
     func setFamilies(of service: inout CoreV1.Service, old: CoreV1.ServiceSpec?) throws {
         let name = service.metadata.name
@@ -14,9 +12,9 @@ extension ServiceAllocation {
         var spec = service.spec
         // A headless Service without a selector may be given endpoints of either family.
         let isUnbound = spec.clusterIP == Self.none && spec.selector.isEmpty
-        spec.ipFamilyPolicy = spec.ipFamilyPolicy ?? (isUnbound ? "RequireDualStack" : Self.singleStack)
+        spec.ipFamilyPolicy = spec.ipFamilyPolicy ?? (isUnbound ? .requireDualStack : .singleStack)
         try check(spec.addressErrors)
-        let isSingle = spec.ipFamilyPolicy == Self.singleStack
+        let isSingle = spec.ipFamilyPolicy == .singleStack
         if isSingle, let old {
             // Changing only the policy to single-stack releases the second address.
             if spec.clusterIPs == old.clusterIPs { spec.clusterIPs = Array(spec.clusterIPs.prefix(1)) }
@@ -24,9 +22,9 @@ extension ServiceAllocation {
         }
         try check(Self.policyErrors(spec, old: old) + self.inferFamilies(&spec))
         if !isUnbound { try check(self.clusterErrors(spec)) }
-        if spec.ipFamilies.isEmpty { spec.ipFamilies = self.pools.prefix(1).map(\.range.family.rawValue) }
+        if spec.ipFamilies.isEmpty { spec.ipFamilies = self.pools.prefix(1).map(\.range.family.inService) }
         if !isSingle, isUnbound || self.pools.count > 1, spec.ipFamilies.count == 1 {
-            spec.ipFamilies += spec.ipFamilies.compactMap { IPFamily(rawValue: $0)?.other.rawValue }
+            spec.ipFamilies += spec.ipFamilies.compactMap { IPFamily(rawValue: $0.rawValue)?.other.inService }
         }
         service.spec = spec
     }
@@ -35,19 +33,19 @@ extension ServiceAllocation {
     private static func policyErrors(_ spec: CoreV1.ServiceSpec, old: CoreV1.ServiceSpec?) -> [FieldError] {
         let lists = [
             (spec.clusterIPs, old?.clusterIPs, one: "cluster IP", two: "cluster IPs"),
-            (spec.ipFamilies, old?.ipFamilies, one: "IP family", two: "IP families"),
+            (spec.ipFamilies.map(\.rawValue), old?.ipFamilies.map(\.rawValue), one: "IP family", two: "IP families"),
         ]
-        let policy = spec.ipFamilyPolicy ?? ""
+        let policy = spec.ipFamilyPolicy ?? .unset
         return lists.compactMap { new, former, one, two in
             let detail: String
-            if policy == Self.singleStack, new.count == 2 {
+            if policy == .singleStack, new.count == 2 {
                 detail = "must be 'RequireDualStack' or 'PreferDualStack' when multiple \(two) are specified"
-            } else if policy != Self.singleStack, !new.isEmpty, new.count < former?.count ?? 0 {
+            } else if policy != .singleStack, !new.isEmpty, new.count < former?.count ?? 0 {
                 detail = "must be 'SingleStack' to release the secondary \(one)"
             } else {
                 return nil
             }
-            return .invalid("spec.ipFamilyPolicy", .string(policy), detail)
+            return .invalid("spec.ipFamilyPolicy", policy, detail)
         }
     }
 
@@ -55,7 +53,7 @@ extension ServiceAllocation {
     private func inferFamilies(_ spec: inout CoreV1.ServiceSpec) -> [FieldError] {
         var errors: [FieldError] = []
         for (index, address) in spec.clusterIPs.enumerated() where index >= spec.ipFamilies.count {
-            guard let family = IPAddress(address)?.family.rawValue else { break }
+            guard let family = IPAddress(address)?.family.inService else { break }
             if self.pool(of: family) != nil {
                 spec.ipFamilies.append(family)
                 continue
@@ -69,7 +67,7 @@ extension ServiceAllocation {
     /// The errors of a service that asks for more than the cluster has.
     private func clusterErrors(_ spec: CoreV1.ServiceSpec) -> [FieldError] {
         var errors: [FieldError] = []
-        if spec.ipFamilyPolicy == "RequireDualStack", self.pools.count < 2 {
+        if spec.ipFamilyPolicy == .requireDualStack, self.pools.count < 2 {
             let detail = "this cluster is not configured for dual-stack services"
             errors.append(.invalid("spec.ipFamilyPolicy", "RequireDualStack", detail))
         }

@@ -45,7 +45,7 @@ struct ServiceAllocation: AdmissionStep {
 
     func numbers(of service: CoreV1.Service) -> ServiceNumbers {
         var numbers = ServiceNumbers()
-        let addresses = service.spec.type == "ExternalName" ? [] : [service.spec.clusterIP] + service.spec.clusterIPs
+        let addresses = service.spec.type == .externalName ? [] : [service.spec.clusterIP] + service.spec.clusterIPs
         for pool in self.pools {
             numbers.addresses[pool.range.family] = Set(addresses.compactMap(pool.range.index(of:)))
         }
@@ -65,7 +65,7 @@ struct ServiceAllocation: AdmissionStep {
         old: CoreV1.Service?,
         attributes: inout AdmissionAttributes
     ) async throws {
-        guard service.spec.type != "ExternalName" else { return }
+        guard service.spec.type != .externalName else { return }
         if service.spec.clusterIPs.isEmpty, !service.spec.clusterIP.isEmpty {
             service.spec.clusterIPs = [service.spec.clusterIP]
         }
@@ -86,7 +86,7 @@ struct ServiceAllocation: AdmissionStep {
         service.spec.clusterIP = service.spec.clusterIPs[0]
     }
 
-    func pool(of family: String) -> Pool? { self.pools.first { $0.range.family.rawValue == family } }
+    func pool(of family: CoreV1.IPFamily) -> Pool? { self.pools.first { $0.range.family.inService == family } }
 
     /// Allocates the address at index `place` of the Service's `clusterIPs`, or any free one if that entry is empty.
     private func take(_ place: Int, of service: CoreV1.Service, from pool: Pool, isDryRun: Bool) async throws -> Int {

@@ -11,11 +11,11 @@ enum ServiceRetention {
             service.spec.healthCheckNodePort = old.spec.healthCheckNodePort
         }
         Self.dropWhatIsOfTheOldType(&service.spec, old.spec)
-        if service.spec.type != "LoadBalancer" { service.status.loadBalancer = CoreV1.LoadBalancerStatus() }
+        if service.spec.type != .loadBalancer { service.status.loadBalancer = CoreV1.LoadBalancerStatus() }
     }
 
     private static func keepAddress(_ spec: inout CoreV1.ServiceSpec, _ old: CoreV1.ServiceSpec) {
-        if spec.type != "ExternalName", old.type != "ExternalName" {
+        if spec.type != .externalName, old.type != .externalName {
             if spec.clusterIP.isEmpty { spec.clusterIP = old.clusterIP }
             if spec.clusterIPs.isEmpty { spec.clusterIPs = old.clusterIPs }
         }
@@ -44,7 +44,7 @@ enum ServiceRetention {
         if old.needsHealthCheck, !spec.needsHealthCheck, spec.healthCheckNodePort == old.healthCheckNodePort {
             spec.healthCheckNodePort = 0
         }
-        if spec.type == "ExternalName" {
+        if spec.type == .externalName {
             spec.internalTrafficPolicy = nil
             if spec.clusterIP == old.clusterIP, spec.clusterIPs.isEmpty || spec.clusterIPs == old.clusterIPs {
                 (spec.clusterIP, spec.clusterIPs) = ("", [])
@@ -52,7 +52,7 @@ enum ServiceRetention {
             if spec.ipFamilies == old.ipFamilies { spec.ipFamilies = [] }
             if spec.ipFamilyPolicy == old.ipFamilyPolicy { spec.ipFamilyPolicy = nil }
         }
-        if old.type == "LoadBalancer", spec.type != "LoadBalancer" {
+        if old.type == .loadBalancer, spec.type != .loadBalancer {
             if spec.allocateLoadBalancerNodePorts == old.allocateLoadBalancerNodePorts {
                 spec.allocateLoadBalancerNodePorts = nil
             }
@@ -61,22 +61,22 @@ enum ServiceRetention {
         if old.isExternallyReachable, !spec.isExternallyReachable,
             spec.externalTrafficPolicy == old.externalTrafficPolicy
         {
-            spec.externalTrafficPolicy = ""
+            spec.externalTrafficPolicy = .unset
         }
     }
 }
 
 extension CoreV1.ServiceSpec {
     /// True if the Service may have NodePorts.
-    var hasNodePorts: Bool { self.type == "NodePort" || self.type == "LoadBalancer" }
+    var hasNodePorts: Bool { self.type == .nodePort || self.type == .loadBalancer }
 
     /// True if ports without a `nodePort` are allocated one.
     var wantsNodePorts: Bool {
-        self.type == "NodePort" || (self.type == "LoadBalancer" && self.allocateLoadBalancerNodePorts != false)
+        self.type == .nodePort || (self.type == .loadBalancer && self.allocateLoadBalancerNodePorts != false)
     }
 
     /// True if the Service needs a `healthCheckNodePort`, by which load balancers find the nodes with endpoints.
-    var needsHealthCheck: Bool { self.type == "LoadBalancer" && self.externalTrafficPolicy == "Local" }
+    var needsHealthCheck: Bool { self.type == .loadBalancer && self.externalTrafficPolicy == .local }
 
-    var isExternallyReachable: Bool { self.hasNodePorts || (self.type == "ClusterIP" && !self.externalIPs.isEmpty) }
+    var isExternallyReachable: Bool { self.hasNodePorts || (self.type == .clusterIP && !self.externalIPs.isEmpty) }
 }

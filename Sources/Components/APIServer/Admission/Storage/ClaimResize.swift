@@ -12,7 +12,7 @@ struct ClaimResize: AdmissionStep {
         else { return }
         let size = claim.spec.resources.requests["storage"]?.amount ?? .zero
         guard size > old.spec.resources.requests["storage"]?.amount ?? .zero else { return }
-        guard old.status.phase == "Bound" else {
+        guard old.status.phase == .bound else {
             throw attributes.forbidden("Only bound persistent volume claims can be expanded")
         }
         let name = claim.spec.storageClassName ?? ""

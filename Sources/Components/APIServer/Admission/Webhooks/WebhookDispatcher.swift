@@ -94,10 +94,10 @@ struct WebhookDispatcher: Sendable {
                     + "\"\(response.uid)\""
             )
         }
-        if !response.patch.isEmpty, response.patchType != "JSONPatch" {
+        if !response.patch.isEmpty, response.patchType != .jsonPatch {
             throw Failure(
                 text: "received invalid webhook response: webhook returned invalid response.patchType of "
-                    + "\"\(response.patchType ?? "")\""
+                    + "\"\(response.patchType ?? .unset)\""
             )
         }
         return response
@@ -123,7 +123,7 @@ extension WebhookDispatcher {
     enum WebhookError {
         static func denied(_ hook: WebhookHook, _ status: MetaV1.Status?) -> StatusError {
             var status = status ?? MetaV1.Status()
-            if !(400...999).contains(status.code) { status.code = status.reason == "Forbidden" ? 403 : 400 }
+            if !(400...999).contains(status.code) { status.code = status.reason == .forbidden ? 403 : 400 }
             status.status = "Failure"
             let denied = "admission webhook \"\(hook.name)\" denied the request"
             if !status.message.isEmpty {

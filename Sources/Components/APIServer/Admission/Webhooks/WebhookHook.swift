@@ -35,12 +35,12 @@ struct WebhookHook: Hashable, Sendable {
             rules: hook.rules.map { AdmissionCriteria.Rule(rule: $0) },
             namespaceSelector: hook.namespaceSelector,
             objectSelector: hook.objectSelector,
-            matchesEquivalents: hook.matchPolicy != "Exact"
+            matchesEquivalents: hook.matchPolicy != .exact
         )
         self.conditions = hook.matchConditions
-        self.ignoresFailures = hook.failurePolicy == "Ignore"
-        self.hasSideEffects = hook.sideEffects != "None" && hook.sideEffects != "NoneOnDryRun"
-        self.isReinvoked = hook.reinvocationPolicy == "IfNeeded"
+        self.ignoresFailures = hook.failurePolicy == .ignore
+        self.hasSideEffects = hook.sideEffects != .noneValue && hook.sideEffects != .noneOnDryRun
+        self.isReinvoked = hook.reinvocationPolicy == .ifNeeded
         self.timeoutSeconds = hook.timeoutSeconds ?? 10
     }
 
@@ -52,11 +52,11 @@ struct WebhookHook: Hashable, Sendable {
             rules: hook.rules.map { AdmissionCriteria.Rule(rule: $0) },
             namespaceSelector: hook.namespaceSelector,
             objectSelector: hook.objectSelector,
-            matchesEquivalents: hook.matchPolicy != "Exact"
+            matchesEquivalents: hook.matchPolicy != .exact
         )
         self.conditions = hook.matchConditions
-        self.ignoresFailures = hook.failurePolicy == "Ignore"
-        self.hasSideEffects = hook.sideEffects != "None" && hook.sideEffects != "NoneOnDryRun"
+        self.ignoresFailures = hook.failurePolicy == .ignore
+        self.hasSideEffects = hook.sideEffects != .noneValue && hook.sideEffects != .noneOnDryRun
         self.isReinvoked = false
         self.timeoutSeconds = hook.timeoutSeconds ?? 10
     }

@@ -8,14 +8,14 @@ struct AvailabilityCheck: Sendable {
 
     /// The result of an availability check.
     struct Outcome: Hashable, Sendable {
-        var status: String
+        var status: MetaV1.ConditionStatus
         var reason: String
         var message: String
 
-        static let local = Outcome(status: "True", reason: "Local", message: "Local APIServices are always available")
-        static let passed = Outcome(status: "True", reason: "Passed", message: "all checks passed")
+        static let local = Outcome(status: .true, reason: "Local", message: "Local APIServices are always available")
+        static let passed = Outcome(status: .true, reason: "Passed", message: "all checks passed")
 
-        init(status: String, reason: String, message: String) {
+        init(status: MetaV1.ConditionStatus, reason: String, message: String) {
             self.status = status
             self.reason = reason
             self.message = message
@@ -43,19 +43,19 @@ struct AvailabilityCheck: Sendable {
             found = try await self.stored.find(CoreV1.Service.self, namespace: namespace, name: name)
         } catch {
             return Outcome(
-                status: "Unknown",
+                status: .unknown,
                 reason: "ServiceAccessError",
                 message: "\(shown) cannot be checked due to: \(error)"
             )
         }
         guard let service = found else {
-            return Outcome(status: "False", reason: "ServiceNotFound", message: "\(shown) is not present")
+            return Outcome(status: .false, reason: "ServiceNotFound", message: "\(shown) is not present")
         }
-        guard service.spec.type == "ClusterIP" else { return nil }
+        guard service.spec.type == .clusterIP else { return nil }
         let number = reference.port ?? 443
         guard let port = try? ServiceEndpoints.port(number, of: service) else {
             return Outcome(
-                status: "False",
+                status: .false,
                 reason: "ServicePortError",
                 message: "\(shown) is not listening on port \(number)"
             )
@@ -65,20 +65,20 @@ struct AvailabilityCheck: Sendable {
             endpoints = try await self.stored.find(CoreV1.Endpoints.self, namespace: namespace, name: name)
         } catch {
             return Outcome(
-                status: "Unknown",
+                status: .unknown,
                 reason: "EndpointsAccessError",
                 message: "\(shown) cannot be checked due to: \(error)"
             )
         }
         guard let endpoints else {
-            return Outcome(status: "False", reason: "EndpointsNotFound", message: "cannot find endpoints for \(shown)")
+            return Outcome(status: .false, reason: "EndpointsNotFound", message: "cannot find endpoints for \(shown)")
         }
         let isServed = endpoints.subsets.contains { subset in
             !subset.addresses.isEmpty && subset.ports.contains { $0.name == port.name }
         }
         guard !isServed else { return nil }
         let text = "endpoints for \(shown) have no addresses with port name \(GoSyntax.quoted(port.name))"
-        return Outcome(status: "False", reason: "MissingEndpoints", message: text)
+        return Outcome(status: .false, reason: "MissingEndpoints", message: text)
     }
 
     private func ask(_ service: APIService) async -> Outcome {
@@ -92,7 +92,7 @@ struct AvailabilityCheck: Sendable {
             group.cancelAll()
             return last
         }
-        return failure.map { Outcome(status: "False", reason: "FailedDiscoveryCheck", message: $0) } ?? .passed
+        return failure.map { Outcome(status: .false, reason: "FailedDiscoveryCheck", message: $0) } ?? .passed
     }
 
     /// Requests the group version's discovery document. Returns the failure, or nil on success.

@@ -129,7 +129,7 @@ struct AvailabilityLoop: Sendable {
 
     /// Writes the `Available` condition if it has changed.
     private func note(_ outcome: AvailabilityCheck.Outcome, of service: APIService) async throws {
-        let known = service.status.conditions.first { $0.type == APIService.available }
+        let known = service.status.conditions.first { $0.type == .available }
         guard known.map(AvailabilityCheck.Outcome.init) != outcome else { return }
         let call = try self.service.internalCall(
             APIService.self,
@@ -162,10 +162,10 @@ extension AvailabilityCheck.Outcome {
 extension APIRegistrationV1.APIService {
     /// Sets the `Available` condition to the outcome of a check.
     mutating func set(_ outcome: AvailabilityCheck.Outcome, _ now: MetaV1.Time) {
-        let place = self.status.conditions.firstIndex { $0.type == Self.available }
+        let place = self.status.conditions.firstIndex { $0.type == .available }
         let known = place.map { self.status.conditions[$0] }
         let condition = APIRegistrationV1.APIServiceCondition {
-            $0.type = Self.available
+            $0.type = .available
             $0.status = outcome.status
             $0.reason = outcome.reason
             $0.message = outcome.message

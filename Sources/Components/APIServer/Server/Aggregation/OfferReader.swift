@@ -61,7 +61,7 @@ struct OfferReader: Sendable {
             APIDiscoveryV2.APIResourceDiscovery {
                 $0.resource = resource.name
                 $0.responseKind = kind(resource)
-                $0.scope = resource.namespaced ? "Namespaced" : "Cluster"
+                $0.scope = resource.namespaced ? .namespaced : .cluster
                 $0.singularResource = resource.singularName
                 $0.verbs = resource.verbs.items
                 $0.shortNames = resource.shortNames

@@ -34,17 +34,14 @@ struct RemoteVersion: Sendable {
         APIDiscoveryV2.APIVersionDiscovery {
             $0.version = self.service.spec.version
             $0.resources = self.offer?.resources ?? []
-            $0.freshness = self.offer.map { $0.isStale ? "Stale" : "Current" } ?? "Stale"
+            $0.freshness = self.offer.map { $0.isStale ? .stale : .current } ?? .stale
         }
     }
 }
 
 extension APIRegistrationV1.APIService {
-    /// The condition type maintained on every APIService.
-    static let available = "Available"
-
     /// True if the `Available` condition holds: the server was reachable at the last check.
     var isAvailable: Bool {
-        self.status.conditions.contains { $0.type == Self.available && $0.status == "True" }
+        self.status.conditions.contains { $0.type == .available && $0.status == .true }
     }
 }

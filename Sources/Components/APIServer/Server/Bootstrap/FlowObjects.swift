@@ -61,7 +61,7 @@ struct FlowObjects: Sendable {
             let level = schema.spec.priorityLevelConfiguration.name
             let isThere = levels.contains(level)
             let known = schema.status.conditions.first { $0.type == Self.dangling }
-            guard known?.status != (isThere ? "False" : "True") else { continue }
+            guard known?.status != (isThere ? .false : .true) else { continue }
             let name = schema.metadata.name
             let call = try self.service.internalCall(
                 FlowControlV1.FlowSchema.self,
@@ -86,7 +86,7 @@ struct FlowObjects: Sendable {
     ) -> FlowControlV1.FlowSchemaCondition {
         FlowControlV1.FlowSchemaCondition {
             $0.type = Self.dangling
-            $0.status = isThere ? "False" : "True"
+            $0.status = isThere ? .false : .true
             $0.lastTransitionTime = now
             $0.reason = isThere ? "Found" : "NotFound"
             $0.message =

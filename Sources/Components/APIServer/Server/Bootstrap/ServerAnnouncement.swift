@@ -57,13 +57,13 @@ struct ServerAnnouncement: Sendable {
             $0.metadata.name = Self.name
             $0.metadata.namespace = Self.namespace
             $0.metadata.labels = ["component": "apiserver", "provider": "kubernetes"]
-            $0.spec.type = "ClusterIP"
+            $0.spec.type = .clusterIP
             $0.spec.clusterIP = self.clusterIP
             $0.spec.ports = [
                 CoreV1.ServicePort {
                     $0.name = "https"
                     $0.port = 443
-                    $0.protocol = "TCP"
+                    $0.protocol = .tcp
                     $0.targetPort = IntStr.IntOrString {
                         $0.type = 0
                         $0.intVal = Int32(self.port)
@@ -85,7 +85,7 @@ struct ServerAnnouncement: Sendable {
                         CoreV1.EndpointPort {
                             $0.name = "https"
                             $0.port = Int32(self.port)
-                            $0.protocol = "TCP"
+                            $0.protocol = .tcp
                         }
                     ]
                 }
@@ -98,7 +98,7 @@ struct ServerAnnouncement: Sendable {
             $0.metadata.name = Self.name
             $0.metadata.namespace = Self.namespace
             $0.metadata.labels = [DiscoveryV1.EndpointSlice.serviceNameLabel: Self.name]
-            $0.addressType = (IPAddress(self.address)?.family ?? .ipv4).rawValue
+            $0.addressType = (IPAddress(self.address)?.family ?? .ipv4).addressType
             $0.endpoints = addresses.map { address in
                 DiscoveryV1.Endpoint {
                     $0.addresses = [address]
@@ -109,7 +109,7 @@ struct ServerAnnouncement: Sendable {
                 DiscoveryV1.EndpointPort {
                     $0.name = "https"
                     $0.port = Int32(self.port)
-                    $0.protocol = "TCP"
+                    $0.protocol = .tcp
                 }
             ]
         }

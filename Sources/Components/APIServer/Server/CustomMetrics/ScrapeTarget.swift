@@ -17,11 +17,11 @@ struct ScrapeTarget: Hashable, Sendable {
     /// Nil for a pod that does not ask to be scraped, or may not be.
     init?(_ pod: CoreV1.Pod) {
         func annotation(_ name: String) -> String? { pod.metadata.annotations["prometheus.io/\(name)"] }
-        let declared = pod.spec.containers.flatMap(\.ports).first { !["UDP", "SCTP"].contains($0.protocol) }?
+        let declared = pod.spec.containers.flatMap(\.ports).first { ![.udp, .sctp].contains($0.protocol) }?
             .containerPort
         let (path, scheme) = (annotation("path") ?? "/metrics", annotation("scheme") ?? "http")
         // The address of a pod that has ended may be another's by now.
-        guard annotation("scrape") == "true", pod.status.phase == "Running", pod.metadata.deletionTimestamp == nil,
+        guard annotation("scrape") == "true", pod.status.phase == .running, pod.metadata.deletionTimestamp == nil,
             !pod.spec.hostNetwork, let address = try? ProxyableAddress.check(pod.status.podIP),
             let port = UInt16(annotation("port") ?? String(declared ?? 0)), port > 0,
             scheme == "http" || scheme == "https", path.hasPrefix("/"), path.utf8.count <= Self.pathBytesMax,

@@ -17,14 +17,14 @@ struct CustomResourceCleanup: Sendable {
     func run(_ definition: Definition) async throws {
         guard definition.metadata.finalizers.contains(DefinitionStatus.finalizer) else { return }
         let name = definition.metadata.name
-        guard definition.isTrue("Established"), let stored = ResourceDefinition.stored(by: definition) else {
+        guard definition.isTrue(.established), let stored = ResourceDefinition.stored(by: definition) else {
             return try await self.finish(name, reason: "NeverEstablished", message: "resource was never established")
         }
         _ = try await self.change(name) { definition in
             let message = "CustomResource deletion is in progress"
             definition.set(
-                "Terminating",
-                status: "True",
+                .terminating,
+                status: .true,
                 reason: "InstanceDeletionInProgress",
                 message: message,
                 now: self.service.clock.now()
@@ -58,8 +58,8 @@ struct CustomResourceCleanup: Sendable {
     private func finish(_ name: String, reason: String, message: String) async throws {
         _ = try await self.change(name) { definition in
             definition.set(
-                "Terminating",
-                status: "False",
+                .terminating,
+                status: .false,
                 reason: reason,
                 message: message,
                 now: self.service.clock.now()

@@ -85,7 +85,7 @@ final class CustomResourceDefinitions: Sendable {
     private static func known(_ definition: Definition, before: Known?) -> Known {
         if let before, before.basis.spec == definition.spec,
             before.basis.status.acceptedNames == definition.status.acceptedNames,
-            before.basis.isTrue("Established") == definition.isTrue("Established"),
+            before.basis.isTrue(.established) == definition.isTrue(.established),
             before.basis.metadata.uid == definition.metadata.uid
         {
             var known = Known(definition: definition, basis: definition, resources: before.resources)

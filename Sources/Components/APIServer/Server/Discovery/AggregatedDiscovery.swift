@@ -24,7 +24,7 @@ struct AggregatedDiscovery {
     private func version(_ group: APIGroupDefinition) -> APIDiscoveryV2.APIVersionDiscovery {
         APIDiscoveryV2.APIVersionDiscovery {
             $0.version = group.version
-            $0.freshness = "Current"
+            $0.freshness = .current
             $0.resources = self.discovered.resources.resources(group: group.group, version: group.version)
                 .sorted { $0.plural < $1.plural }.map(self.resource)
         }
@@ -34,7 +34,7 @@ struct AggregatedDiscovery {
         APIDiscoveryV2.APIResourceDiscovery {
             $0.resource = definition.plural
             $0.responseKind = Self.kind(definition.groupVersionKind)
-            $0.scope = definition.isNamespaced ? "Namespaced" : "Cluster"
+            $0.scope = definition.isNamespaced ? .namespaced : .cluster
             $0.singularResource = definition.singular
             $0.verbs = definition.discoveredVerbs.map(\.rawValue)
             $0.shortNames = definition.shortNames

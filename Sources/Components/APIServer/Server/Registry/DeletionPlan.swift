@@ -75,7 +75,7 @@ enum DeletionPlan {
         if pod.metadata.deletionTimestamp != nil, let wanted = request.gracePeriodSeconds {
             return Self.atLeastShortest(wanted)
         }
-        let isIdle = pod.spec.nodeName.isEmpty || ["Failed", "Succeeded"].contains(pod.status.phase)
+        let isIdle = pod.spec.nodeName.isEmpty || [.failed, .succeeded].contains(pod.status.phase)
         return isIdle
             ? 0 : Self.atLeastShortest(request.gracePeriodSeconds ?? pod.spec.terminationGracePeriodSeconds ?? 0)
     }
@@ -92,15 +92,15 @@ enum DeletionPlan {
         guard let standard = strategy.defaultPropagation else { return meta.finalizers }
         let held =
             meta.finalizers.contains(Self.orphanFinalizer)
-            ? PropagationPolicy.orphan
+            ? MetaV1.DeletionPropagation.orphan
             : meta.finalizers.contains(Self.foregroundFinalizer) ? .foreground : nil
-        let asked = request.orphansDependents.map { $0 ? PropagationPolicy.orphan : .background }
+        let asked = request.orphansDependents.map { $0 ? MetaV1.DeletionPropagation.orphan : .background }
         let policy = asked ?? request.propagation ?? held ?? standard
         var finalizers = meta.finalizers.filter { $0 != Self.orphanFinalizer && $0 != Self.foregroundFinalizer }
         switch policy {
         case .orphan: finalizers.append(Self.orphanFinalizer)
         case .foreground: finalizers.append(Self.foregroundFinalizer)
-        case .background: break
+        default: break
         }
         return finalizers
     }
@@ -118,7 +118,7 @@ enum DeletionPlan {
         namespace.metadata.finalizers = finalizers
         if namespace.spec.finalizers.isEmpty, namespace.metadata.finalizers.isEmpty { return .delete }
         namespace.metadata.deletionTimestamp = MetaV1.Time(now)
-        namespace.status.phase = "Terminating"
+        namespace.status.phase = .terminating
         return .write(namespace.underlying)
     }
 }

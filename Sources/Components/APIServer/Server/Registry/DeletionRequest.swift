@@ -7,7 +7,7 @@ struct DeletionRequest: Sendable {
     /// The client's complete `DeleteOptions`, for admission.
     private(set) var options = MetaV1.DeleteOptions()
     var gracePeriodSeconds: Int64?
-    var propagation: PropagationPolicy?
+    var propagation: MetaV1.DeletionPropagation?
     /// The deprecated `orphanDependents` option.
     var orphansDependents: Bool?
     var preconditionUID: String?
@@ -32,7 +32,7 @@ struct DeletionRequest: Sendable {
         self.preconditionResourceVersion = options.preconditions?.resourceVersion
         let dryRun = options.dryRun + request.query.dryRun
         self.isDryRun = WriteQuery.isDryRun(dryRun)
-        self.propagation = options.propagationPolicy.flatMap(PropagationPolicy.init(rawValue:))
+        self.propagation = options.propagationPolicy
         let errors = self.propagationErrors(options.propagationPolicy) + WriteQuery.dryRunErrors(dryRun)
         guard errors.isEmpty else { throw WriteQuery.invalid("DeleteOptions", errors) }
     }
@@ -64,20 +64,22 @@ struct DeletionRequest: Sendable {
                 $0.resourceVersion = query["resourceVersion"]
             }
         }
-        options.propagationPolicy = query["propagationPolicy"]
+        options.propagationPolicy = query["propagationPolicy"].map(MetaV1.DeletionPropagation.init(rawValue:))
         options.orphanDependents = query.optionalFlag("orphanDependents") ?? options.orphanDependents
     }
 
-    private func propagationErrors(_ text: String?) -> [FieldError] {
-        guard let text else { return [] }
+    private func propagationErrors(_ policy: MetaV1.DeletionPropagation?) -> [FieldError] {
+        guard let policy else { return [] }
         var errors: [FieldError] = []
         if self.orphansDependents != nil {
             errors.append(
-                .invalid("propagationPolicy", text, "orphanDependents and deletionPropagation cannot be both set")
+                .invalid("propagationPolicy", policy, "orphanDependents and deletionPropagation cannot be both set")
             )
         }
-        if self.propagation == nil {
-            errors.append(.notSupported("propagationPolicy", text, ["Foreground", "Background", "Orphan", "nil"]))
+        if ![.foreground, .background, .orphan].contains(policy) {
+            errors.append(
+                .notSupported("propagationPolicy", policy.rawValue, ["Foreground", "Background", "Orphan", "nil"])
+            )
         }
         return errors
     }

@@ -66,7 +66,7 @@ extension FieldTracking {
         do {
             return try FieldManagers(object.objectMeta.managedFields)
         } catch {
-            throw StatusError(.unknown, "failed to decode managed fields: \(error.message)")
+            throw StatusError(.unset, "failed to decode managed fields: \(error.message)")
         }
     }
 }

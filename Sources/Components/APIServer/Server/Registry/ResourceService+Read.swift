@@ -35,7 +35,7 @@ extension ResourceService {
         )
         error.status.details?.causes = [
             MetaV1.StatusCause {
-                $0.reason = "ResourceVersionTooLarge"
+                $0.reason = .resourceVersionTooLarge
                 $0.message = "Too large resource version"
             }
         ]

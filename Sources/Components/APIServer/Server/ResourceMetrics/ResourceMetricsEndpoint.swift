@@ -68,7 +68,7 @@ struct ResourceMetricsEndpoint: Sendable {
 
     private func pod(_ info: RequestInfo, _ known: UsageRounds) async throws -> Message {
         guard let pod = try await self.stored.find(CoreV1.Pod.self, namespace: info.namespace, name: info.name),
-            pod.status.phase == "Running"
+            pod.status.phase == .running
         else { throw StatusError.notFound(GroupResource(group: "", resource: "pods"), info.name) }
         guard let metrics = known.metrics(of: pod, now: self.clock.now()) else {
             let name = "\(info.namespace)/\(info.name)"

@@ -19,7 +19,7 @@ extension UsageRounds {
     /// trusted.
     func metrics(of pod: CoreV1.Pod, now: Instant) -> Message? {
         let name = UsageHistory.PodName(namespace: pod.metadata.namespace, name: pod.metadata.name)
-        guard pod.status.phase == "Running", let containers = self[pod.spec.nodeName]?.containers(of: name),
+        guard pod.status.phase == .running, let containers = self[pod.spec.nodeName]?.containers(of: name),
             // The pod's metrics are only as recent as its oldest container sample.
             let first = containers.map(\.usage).min(by: { $0.time < $1.time })
         else { return nil }

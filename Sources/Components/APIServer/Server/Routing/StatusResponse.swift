@@ -55,7 +55,7 @@ enum StatusResponse {
         case .compacted: .expired("The resourceVersion for the provided list is too old.")
         case .futureRevision: .timeout("Too large resource version", retryAfterSeconds: 1)
         // Kubernetes also passes on etcd's message, without a reason.
-        case .requestTooLarge: StatusError(.unknown, "etcdserver: request is too large")
+        case .requestTooLarge: StatusError(.unset, "etcdserver: request is too large")
         case .tooManyRequests: .tooManyRequests("the store has too many pending requests", retryAfterSeconds: 1)
         case .unavailable, .notLeader, .stopped, .connection, .unhealthy: .serviceUnavailable(error.message)
         case .noSpace: .internalError("the store is full: \(error.message)")

@@ -51,8 +51,8 @@ struct ComponentStatusEndpoint: Sendable {
             $0.metadata.name = name
             $0.conditions = [
                 CoreV1.ComponentCondition {
-                    $0.type = "Healthy"
-                    $0.status = failure == nil ? "True" : "False"
+                    $0.type = .healthy
+                    $0.status = failure == nil ? .true : .false
                     $0.message = failure ?? "ok"
                 }
             ]

@@ -10,7 +10,9 @@ final class KubeletConnections: Sendable {
     /// The maximum number of concurrent streams to one kubelet, each on its own connection.
     private static let streamsMax = 10_000
     /// The order in which a node's addresses are tried.
-    private static let addressTypes = ["InternalIP", "Hostname", "ExternalIP", "InternalDNS", "ExternalDNS"]
+    private static let addressTypes: [CoreV1.NodeAddressType] = [
+        .internalIP, .hostname, .externalIP, .internalDNS, .externalDNS,
+    ]
 
     private let tls: TLSClientConfiguration?
     private let logger: Logger

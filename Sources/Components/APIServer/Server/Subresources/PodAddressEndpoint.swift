@@ -50,7 +50,7 @@ struct PodAddressEndpoint: Sendable {
             $0.spec.containers = spec.containers.compactMap(Self.namedPorts)
             $0.spec.initContainers = spec.initContainers.compactMap(Self.namedPorts)
             ($0.status.phase, $0.status.podIP, $0.status.podIPs) = (status.phase, status.podIP, status.podIPs)
-            $0.status.conditions = status.conditions.filter { $0.type == "Ready" }.map { ready in
+            $0.status.conditions = status.conditions.filter { $0.type == .ready }.map { ready in
                 CoreV1.PodCondition { ($0.type, $0.status) = (ready.type, ready.status) }
             }
         }

@@ -54,11 +54,11 @@ struct PodBinding: Sendable {
         var pod = pod
         pod.spec.nodeName = binding.target.name
         for (key, value) in binding.metadata.annotations { pod.metadata.annotations[key] = value }
-        pod.status.conditions.removeAll { $0.type == "PodScheduled" }
+        pod.status.conditions.removeAll { $0.type == .podScheduled }
         pod.status.conditions.append(
             CoreV1.PodCondition {
-                $0.type = "PodScheduled"
-                $0.status = "True"
+                $0.type = .podScheduled
+                $0.status = .true
                 $0.lastTransitionTime = MetaV1.Time(self.service.clock.now())
             }
         )

@@ -38,7 +38,7 @@ struct PodEviction: Sendable {
         var attempts = 0
         while Self.servesNobody(pod) {
             // A pending pod may be serving in a moment, and then it counts against its budget.
-            if pod.status.phase == "Pending", !isBoundByClient {
+            if pod.status.phase == .pending, !isBoundByClient {
                 request.preconditionResourceVersion = pod.metadata.resourceVersion
             }
             do {
@@ -74,7 +74,7 @@ struct PodEviction: Sendable {
 
     /// True if the pod has ended, is pending or is being deleted, so that evicting it disrupts nothing.
     private static func servesNobody(_ pod: CoreV1.Pod) -> Bool {
-        ["Succeeded", "Failed", "Pending"].contains(pod.status.phase) || pod.metadata.deletionTimestamp != nil
+        [.succeeded, .failed, .pending].contains(pod.status.phase) || pod.metadata.deletionTimestamp != nil
     }
 
     /// Records the reason for the eviction in the pod's status, and then deletes the pod.
@@ -99,10 +99,10 @@ struct PodEviction: Sendable {
 
     private static func announceEviction(_ status: inout CoreV1.PodStatus, now: Instant) {
         var conditions = status.conditions
-        let place = conditions.firstIndex { $0.type == "DisruptionTarget" }
-        var condition = place.map { conditions[$0] } ?? CoreV1.PodCondition { $0.type = "DisruptionTarget" }
-        if condition.status != "True" { condition.lastTransitionTime = MetaV1.Time(now) }
-        condition.status = "True"
+        let place = conditions.firstIndex { $0.type == .disruptionTarget }
+        var condition = place.map { conditions[$0] } ?? CoreV1.PodCondition { $0.type = .disruptionTarget }
+        if condition.status != .true { condition.lastTransitionTime = MetaV1.Time(now) }
+        condition.status = .true
         condition.reason = "EvictionByEvictionAPI"
         condition.message = "Eviction API: evicting"
         if let place { conditions[place] = condition } else { conditions.append(condition) }
@@ -129,9 +129,9 @@ struct PodEviction: Sendable {
 
     /// True if the PodDisruptionBudget does not count on the pod because it is not ready.
     private static func mayGoUncounted(_ pod: CoreV1.Pod, _ budget: PolicyV1.PodDisruptionBudget) -> Bool {
-        let isReady = pod.status.conditions.contains { $0.type == "Ready" && $0.status == "True" }
+        let isReady = pod.status.conditions.contains { $0.type == .ready && $0.status == .true }
         guard !isReady else { return false }
-        if budget.spec.unhealthyPodEvictionPolicy == "AlwaysAllow" { return true }
+        if budget.spec.unhealthyPodEvictionPolicy == .alwaysAllow { return true }
         let status = budget.status
         return status.currentHealthy >= status.desiredHealthy && status.desiredHealthy > 0
     }
@@ -186,7 +186,7 @@ struct PodEviction: Sendable {
         )
         error.status.details?.causes = [
             MetaV1.StatusCause {
-                $0.reason = "DisruptionBudget"
+                $0.reason = .disruptionBudget
                 $0.message = cause
             }
         ]

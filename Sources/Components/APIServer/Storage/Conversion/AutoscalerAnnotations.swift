@@ -80,13 +80,13 @@ enum AutoscalerAnnotations {
         guard let rules else { return .null }
         let policies = rules.policies.map { policy -> JSONValue in
             [
-                "Type": .string(policy.type), "Value": .integer(Int64(policy.value)),
+                "Type": .string(policy.type.rawValue), "Value": .integer(Int64(policy.value)),
                 "PeriodSeconds": .integer(Int64(policy.periodSeconds)),
             ]
         }
         return [
             "StabilizationWindowSeconds": rules.stabilizationWindowSeconds.map { .integer(Int64($0)) } ?? .null,
-            "SelectPolicy": rules.selectPolicy.map(JSONValue.string) ?? .null,
+            "SelectPolicy": rules.selectPolicy.map { .string($0.rawValue) } ?? .null,
             "Policies": policies.isEmpty ? .null : .array(policies),
         ]
     }

@@ -47,7 +47,7 @@ enum AutoscalerConversion {
             $0.status.currentReplicas = status.currentReplicas
             $0.status.desiredReplicas = status.desiredReplicas
             let current = status.currentMetrics.last { metric in
-                metric.type == "Resource" && metric.resource?.name == "cpu"
+                metric.type == .resource && metric.resource?.name == .cpu
                     && metric.resource?.current.averageUtilization != nil
             }
             $0.status.currentCPUUtilizationPercentage = current?.resource?.current.averageUtilization
@@ -56,10 +56,10 @@ enum AutoscalerConversion {
 
     private static func processorMetric(_ target: Int32) -> AutoscalingV2.MetricSpec {
         AutoscalingV2.MetricSpec {
-            $0.type = "Resource"
+            $0.type = .resource
             $0.resource = AutoscalingV2.ResourceMetricSource {
-                $0.name = "cpu"
-                $0.target.type = "Utilization"
+                $0.name = .cpu
+                $0.target.type = .utilization
                 $0.target.averageUtilization = target
             }
         }
@@ -67,9 +67,9 @@ enum AutoscalerConversion {
 
     private static func processorStatus(_ current: Int32) -> AutoscalingV2.MetricStatus {
         AutoscalingV2.MetricStatus {
-            $0.type = "Resource"
+            $0.type = .resource
             $0.resource = AutoscalingV2.ResourceMetricStatus {
-                $0.name = "cpu"
+                $0.name = .cpu
                 $0.current.averageUtilization = current
             }
         }
@@ -79,7 +79,7 @@ enum AutoscalerConversion {
 extension AutoscalingV2.MetricSpec {
     /// The one target that `autoscaling/v1` has a field for.
     var processorTarget: Int32? {
-        guard self.type == "Resource", self.resource?.name == "cpu" else { return nil }
+        guard self.type == .resource, self.resource?.name == .cpu else { return nil }
         return self.resource?.target.averageUtilization
     }
 }

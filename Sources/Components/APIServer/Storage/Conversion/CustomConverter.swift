@@ -61,7 +61,7 @@ struct CustomConverter: Sendable {
             converted = try await self.ask(places.map { parsed[$0] }, to: apiVersion)
         } catch {
             let cause = (error as? StatusError)?.status.message ?? "\(error)"
-            throw StatusError(.unknown, "conversion webhook for \(kind) failed: \(cause)")
+            throw StatusError(.unset, "conversion webhook for \(kind) failed: \(cause)")
         }
         for (place, object) in zip(places, converted) {
             result[place] = try Self.checked(object, original: parsed[place], apiVersion: apiVersion, kind: kind)

@@ -12,7 +12,7 @@ struct ServiceResolver: Sendable {
         guard let service = try await self.stored.find(CoreV1.Service.self, namespace: namespace, name: name) else {
             throw StatusError.notFound(GroupResource(group: "", resource: "service"), name)
         }
-        if service.spec.type == "ExternalName" { return (service.spec.externalName, Int(port)) }
+        if service.spec.type == .externalName { return (service.spec.externalName, Int(port)) }
         if self.usesEndpoints {
             let port = try ServiceEndpoints.port(port, of: service)
             return try await ServiceEndpoints(stored: self.stored)

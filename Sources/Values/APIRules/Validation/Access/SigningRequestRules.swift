@@ -7,12 +7,12 @@ enum SigningRequestRules {
     private static let expirationSecondsMin: Int32 = 600
     /// The longest name of a signer: a domain, a slash, and a domain with a label before it.
     private static let signerNameMax = 571
-    private static let decisions = ["Approved", "Denied"]
-    private static let usages = [
-        "any", "cert sign", "client auth", "code signing", "content commitment", "crl sign", "data encipherment",
-        "decipher only", "digital signature", "email protection", "encipher only", "ipsec end system", "ipsec tunnel",
-        "ipsec user", "key agreement", "key encipherment", "microsoft sgc", "netscape sgc", "ocsp signing", "s/mime",
-        "server auth", "signing", "timestamping",
+    private static let decisions: [CertificatesV1.RequestConditionType] = [.approved, .denied]
+    private static let usages: [CertificatesV1.KeyUsage] = [
+        .any, .certSign, .clientAuth, .codeSigning, .contentCommitment, .crlSign, .dataEncipherment,
+        .decipherOnly, .digitalSignature, .emailProtection, .encipherOnly, .ipsecEndSystem, .ipsecTunnel,
+        .ipsecUser, .keyAgreement, .keyEncipherment, .microsoftSgc, .netscapeSgc, .ocspSigning, .smime,
+        .serverAuth, .signing, .timestamping,
     ]
 
     static func register(_ table: inout ValidationRules.Registration) {
@@ -37,14 +37,14 @@ enum SigningRequestRules {
         return errors + Self.conditionErrors(request.status.conditions)
     }
 
-    private static func usageErrors(_ usages: [String]) -> [FieldError] {
+    private static func usageErrors(_ usages: [CertificatesV1.KeyUsage]) -> [FieldError] {
         let path: FieldPath = "spec.usages"
         guard !usages.isEmpty else { return [.required(path)] }
-        var seen: TextSet = []
+        var seen: Set<CertificatesV1.KeyUsage> = []
         let unknown = usages.enumerated().filter { !Self.usages.contains($0.element) }
         let repeated = usages.enumerated().filter { !seen.insert($0.element).inserted }
         return unknown.map { .notSupported(path.index($0.offset), $0.element, Self.usages) }
-            + repeated.map { .duplicate(path.index($0.offset), .string($0.element)) }
+            + repeated.map { .duplicate(path.index($0.offset), .string($0.element.rawValue)) }
     }
 
     static func signerErrors(_ name: String, _ path: FieldPath) -> [FieldError] {
@@ -78,14 +78,14 @@ enum SigningRequestRules {
         _ conditions: [CertificatesV1.CertificateSigningRequestCondition]
     ) -> [FieldError] {
         var errors: [FieldError] = []
-        var seen: TextSet = []
+        var seen: Set<CertificatesV1.RequestConditionType> = []
         for (index, condition) in conditions.enumerated() {
             let path = FieldPath("status.conditions").index(index)
-            errors += Check.required(condition.type, path.child("type"))
-            let isFinal = Self.decisions.contains(condition.type) || condition.type == "Failed"
+            errors += Check.required(condition.type.rawValue, path.child("type"))
+            let isFinal = Self.decisions.contains(condition.type) || condition.type == .failed
             errors += Check.oneOf(
                 condition.status,
-                supported: isFinal ? ["True"] : ["False", "True", "Unknown"],
+                supported: isFinal ? [.true] : [.false, .true, .unknown],
                 at: path.child("status")
             )
             if Self.decisions.contains(where: { $0 != condition.type && seen.contains($0) }),
@@ -95,7 +95,7 @@ enum SigningRequestRules {
                 errors.append(.invalid(path.child("type"), condition.type, detail))
             }
             if !seen.insert(condition.type).inserted {
-                errors.append(.duplicate(path.child("type"), .string(condition.type)))
+                errors.append(.duplicate(path.child("type"), .string(condition.type.rawValue)))
             }
         }
         return errors
@@ -108,19 +108,23 @@ enum SigningRequestRules {
         _ subresource: String
     ) -> [FieldError] {
         let path: FieldPath = "status.conditions"
-        func counts(_ type: String) -> (new: Int, old: Int) {
+        func counts(_ type: CertificatesV1.RequestConditionType) -> (new: Int, old: Int) {
             func count(_ request: CertificatesV1.CertificateSigningRequest) -> Int {
                 request.status.conditions.count { $0.type == type }
             }
             return (count(request), count(old))
         }
         var errors: [FieldError] = []
-        for type in Self.decisions + ["Failed"] where counts(type).new < counts(type).old {
-            errors.append(.forbidden(path, "updates may not remove a condition of type \(GoSyntax.quoted(type))"))
+        for type in Self.decisions + [.failed] where counts(type).new < counts(type).old {
+            errors.append(
+                .forbidden(path, "updates may not remove a condition of type \(GoSyntax.quoted(type.rawValue))")
+            )
         }
         if subresource != "approval" {
             for type in Self.decisions where counts(type).new > counts(type).old {
-                errors.append(.forbidden(path, "updates may not add a condition of type \(GoSyntax.quoted(type))"))
+                errors.append(
+                    .forbidden(path, "updates may not add a condition of type \(GoSyntax.quoted(type.rawValue))")
+                )
             }
         }
         if request.status.certificate != old.status.certificate, !old.status.certificate.isEmpty {

@@ -3,7 +3,7 @@ internal import Wire
 
 /// Validation of ValidatingAdmissionPolicyBindings.
 enum AdmissionBindingRules {
-    private static let actions = ["Audit", "Deny", "Warn"]
+    private static let actions: [AdmissionRegistrationV1.ValidationAction] = [.audit, .deny, .warn]
 
     static func register(_ table: inout ValidationRules.Registration) {
         table.always(AdmissionRegistrationV1.ValidatingAdmissionPolicyBinding.self) { binding in
@@ -35,20 +35,21 @@ enum AdmissionBindingRules {
             errors.append(.required(path, "one of name or selector must be specified"))
         }
         let place = path.child("parameterNotFoundAction")
-        return errors + Check.oneOf(params.parameterNotFoundAction ?? "", supported: ["Deny", "Allow"], at: place)
+        return errors + Check.oneOf(params.parameterNotFoundAction ?? .unset, supported: [.deny, .allow], at: place)
     }
 
-    private static func errors(_ actions: [String], _ path: FieldPath) -> [FieldError] {
+    private static func errors(_ actions: [AdmissionRegistrationV1.ValidationAction], _ path: FieldPath) -> [FieldError]
+    {
         var errors: [FieldError] = []
-        var seen: TextSet = []
+        var seen: Set<AdmissionRegistrationV1.ValidationAction> = []
         for (index, action) in actions.enumerated() {
             if !Self.actions.contains(action) {
                 errors.append(.notSupported(path.index(index), action, Self.actions))
             }
-            if !seen.insert(action).inserted { errors.append(.duplicate(path.index(index), .string(action))) }
+            if !seen.insert(action).inserted { errors.append(.duplicate(path.index(index), .string(action.rawValue))) }
         }
-        if seen.contains("Deny"), seen.contains("Warn") {
-            let shown = actions.map(GoSyntax.quoted).joined(separator: ", ")
+        if seen.contains(.deny), seen.contains(.warn) {
+            let shown = actions.map { GoSyntax.quoted($0.rawValue) }.joined(separator: ", ")
             let detail =
                 "must not contain both Deny and Warn (repeating the same validation failure information in the API "
                 + "response and headers serves no purpose)"

@@ -6,7 +6,7 @@ internal import Wire
 enum AdmissionPolicyRules {
     private static let annotationsMax = 20
     private static let annotationExpressionMax = 5 * 1024
-    private static let reasons = ["Forbidden", "Invalid", "RequestEntityTooLarge"]
+    private static let reasons: [MetaV1.StatusReason] = [.forbidden, .invalid, .requestEntityTooLarge]
 
     static func register(_ table: inout ValidationRules.Registration) {
         table.always(AdmissionRegistrationV1.ValidatingAdmissionPolicy.self) { policy in
@@ -22,7 +22,7 @@ enum AdmissionPolicyRules {
     ) -> [FieldError] {
         let hasParams = spec.paramKind != nil
         var errors = Check.oneOf(
-            spec.failurePolicy ?? "",
+            spec.failurePolicy ?? .unset,
             supported: MatchResourceRules.failurePolicies,
             at: path.child("failurePolicy")
         )

@@ -3,14 +3,16 @@ internal import Wire
 
 /// Validation of the resource rules that match requests for admission.
 enum MatchResourceRules {
-    static let failurePolicies = ["Fail", "Ignore"]
-    static let matchPolicies = ["Equivalent", "Exact"]
-    private static let operations = ["*", "CONNECT", "CREATE", "DELETE", "UPDATE"]
-    private static let scopes = ["*", "Cluster", "Namespaced"]
+    static let failurePolicies: [AdmissionRegistrationV1.FailurePolicy] = [.fail, .ignore]
+    static let matchPolicies: [AdmissionRegistrationV1.MatchPolicy] = [.equivalent, .exact]
+    private static let operations: [AdmissionRegistrationV1.OperationType] = [
+        .all, .connect, .create, .delete, .update,
+    ]
+    private static let scopes: [AdmissionRegistrationV1.RuleScope] = [.all, .cluster, .namespaced]
 
     static func errors(_ resources: AdmissionRegistrationV1.MatchResources, _ path: FieldPath) -> [FieldError] {
         var errors = Check.oneOf(
-            resources.matchPolicy ?? "",
+            resources.matchPolicy ?? .unset,
             supported: Self.matchPolicies,
             at: path.child("matchPolicy")
         )
@@ -45,8 +47,8 @@ enum MatchResourceRules {
         var errors: [FieldError] = []
         let place = path.child("operations")
         if rule.operations.isEmpty { errors.append(.required(place)) }
-        if rule.operations.count > 1, rule.operations.contains("*") {
-            let shown = rule.operations.map(GoSyntax.quoted).joined(separator: ", ")
+        if rule.operations.count > 1, rule.operations.contains(.all) {
+            let shown = rule.operations.map { GoSyntax.quoted($0.rawValue) }.joined(separator: ", ")
             let value = "[]admissionregistration.OperationType{\(shown)}"
             errors.append(.invalid(place, .raw(value), "if '*' is present, must not specify other operations"))
         }

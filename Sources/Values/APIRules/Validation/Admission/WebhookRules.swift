@@ -7,12 +7,12 @@ enum WebhookRules {
     private struct Hook {
         var name: String
         var rules: [AdmissionRegistrationV1.RuleWithOperations]
-        var failurePolicy: String?
-        var matchPolicy: String?
-        var sideEffects: String?
+        var failurePolicy: AdmissionRegistrationV1.FailurePolicy?
+        var matchPolicy: AdmissionRegistrationV1.MatchPolicy?
+        var sideEffects: AdmissionRegistrationV1.SideEffectClass?
         var timeoutSeconds: Int32?
         var selectors: [(String, MetaV1.LabelSelector?)]
-        var reinvocationPolicy: String?
+        var reinvocationPolicy: AdmissionRegistrationV1.ReinvocationPolicy?
         var client: AdmissionRegistrationV1.WebhookClientConfig
         var conditions: [AdmissionRegistrationV1.MatchCondition]
         var versions: [String]
@@ -83,15 +83,15 @@ enum WebhookRules {
         for (index, rule) in hook.rules.enumerated() {
             errors += MatchResourceRules.errors(rule, path.child("rules").index(index))
         }
-        func supported(_ name: String, value: String?, values: [String]) {
+        func supported<Choice: OpenEnum>(_ name: String, value: Choice?, values: [Choice]) {
             guard let value, !values.contains(value) else { return }
             errors.append(.notSupported(path.child(name), value, values))
         }
         supported("failurePolicy", value: hook.failurePolicy, values: MatchResourceRules.failurePolicies)
         supported("matchPolicy", value: hook.matchPolicy, values: MatchResourceRules.matchPolicies)
-        let effects = ["None", "NoneOnDryRun"]
+        let effects: [AdmissionRegistrationV1.SideEffectClass] = [.noneValue, .noneOnDryRun]
         if hook.sideEffects == nil {
-            let detail = "must specify one of \(effects.joined(separator: ", "))"
+            let detail = "must specify one of \(effects.map(\.rawValue).joined(separator: ", "))"
             errors.append(.required(path.child("sideEffects"), detail))
         }
         supported("sideEffects", value: hook.sideEffects, values: effects)
@@ -100,7 +100,7 @@ enum WebhookRules {
             errors.append(.invalid(path.child("timeoutSeconds"), .integer(timeout), detail))
         }
         for (name, selector) in hook.selectors { errors += Check.selector(selector, path.child(name)) }
-        supported("reinvocationPolicy", value: hook.reinvocationPolicy, values: ["IfNeeded", "Never"])
+        supported("reinvocationPolicy", value: hook.reinvocationPolicy, values: [.ifNeeded, .never])
         let service = hook.client.service.map { ($0.namespace, $0.name, $0.path, $0.port) }
         errors += WebhookClientRules.errors(url: hook.client.url, service: service, path.child("clientConfig"))
         return errors

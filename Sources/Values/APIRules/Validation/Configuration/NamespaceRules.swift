@@ -7,17 +7,18 @@ enum NamespaceRules {
 
     static func register(_ table: inout ValidationRules.Registration) {
         table.onCreate(CoreV1.Namespace.self) { namespace in
-            namespace.spec.finalizers.flatMap { Self.errors(ofFinalizer: $0, Self.finalizers) }
+            namespace.spec.finalizers.flatMap { Self.errors(ofFinalizer: $0.rawValue, Self.finalizers) }
         }
         table.onPart(CoreV1.Namespace.self) { namespace, _, subresource in
             guard subresource == "finalize" else { return [] }
             return namespace.spec.finalizers.enumerated().flatMap {
-                Self.errors(ofFinalizer: $1, Self.finalizers.index($0))
+                Self.errors(ofFinalizer: $1.rawValue, Self.finalizers.index($0))
             }
         }
         table.onStatus(CoreV1.Namespace.self) { namespace, _ in
             let (phase, state) =
-                namespace.metadata.deletionTimestamp == nil ? ("Active", "empty") : ("Terminating", "not empty")
+                namespace.metadata.deletionTimestamp == nil
+                ? (CoreV1.NamespacePhase.active, "empty") : (.terminating, "not empty")
             guard namespace.status.phase != phase else { return [] }
             let detail = "may only be '\(phase)' if `deletionTimestamp` is \(state)"
             return [.invalid("status.Phase", namespace.status.phase, detail)]

@@ -3,7 +3,7 @@ internal import Wire
 
 /// Validation of Nodes.
 enum NodeRules {
-    private static let effects = ["NoSchedule", "PreferNoSchedule", "NoExecute"]
+    private static let effects: [CoreV1.TaintEffect] = [.noSchedule, .preferNoSchedule, .noExecute]
 
     static func register(_ table: inout ValidationRules.Registration) {
         table.always(CoreV1.Node.self) { node in
@@ -50,7 +50,7 @@ enum NodeRules {
             }
             errors += Check.oneOf(taint.effect, supported: Self.effects, at: place.child("effect"))
             if !seen.insert("\(taint.key)/\(taint.effect)").inserted {
-                let texts = [("Key", taint.key), ("Value", taint.value), ("Effect", taint.effect)]
+                let texts = [("Key", taint.key), ("Value", taint.value), ("Effect", taint.effect.rawValue)]
                 let fields = texts.map { "\($0):\(GoSyntax.quoted($1)), " }.joined()
                 var error = FieldError.duplicate(place, .raw("core.Taint{\(fields)TimeAdded:(*v1.Time)(nil)}"))
                 error.detail = "taints must be unique by key and effect pair"

@@ -5,11 +5,11 @@ internal import Wire
 /// Validation of Secrets. No error message ever shows their data.
 enum SecretRules {
     /// The keys that secrets of a type must have.
-    private static let requiredKeys = [
-        "kubernetes.io/dockercfg": [".dockercfg"],
-        "kubernetes.io/dockerconfigjson": [".dockerconfigjson"],
-        "kubernetes.io/ssh-auth": ["ssh-privatekey"],
-        "kubernetes.io/tls": ["tls.crt", "tls.key"],
+    private static let requiredKeys: [CoreV1.SecretType: [String]] = [
+        .dockercfg: [".dockercfg"],
+        .dockerconfigjson: [".dockerconfigjson"],
+        .sshAuth: ["ssh-privatekey"],
+        .tls: ["tls.crt", "tls.key"],
     ]
 
     static func register(_ table: inout ValidationRules.Registration) {
@@ -34,17 +34,17 @@ enum SecretRules {
     private static func typeErrors(_ secret: CoreV1.Secret) -> [FieldError] {
         let path: FieldPath = "data"
         switch secret.type {
-        case "kubernetes.io/service-account-token":
+        case .serviceAccountToken:
             let name = "kubernetes.io/service-account.name"
             let isNamed = secret.metadata.annotations[name].map { !$0.isEmpty } ?? false
             return isNamed ? [] : [.required(FieldPath("metadata.annotations").key(name))]
-        case "kubernetes.io/basic-auth":
+        case .basicAuth:
             guard secret.data["username"] == nil, secret.data["password"] == nil else { return [] }
             return [.required(path.key("username")), .required(path.key("password"))]
         default:
             let keys = Self.requiredKeys[secret.type] ?? []
             let missing = keys.filter { secret.data[$0] == nil }
-            let isDocker = secret.type.hasPrefix("kubernetes.io/dockerc")
+            let isDocker = secret.type.rawValue.hasPrefix("kubernetes.io/dockerc")
             let broken =
                 isDocker ? keys.filter { secret.data[$0].map { (try? JSONParser.parse($0)) == nil } ?? false } : []
             return missing.map { .required(path.key($0)) }

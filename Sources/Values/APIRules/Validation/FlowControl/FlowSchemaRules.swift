@@ -16,10 +16,14 @@ enum FlowSchemaRules {
             let path: FieldPath = "spec"
             let spec = schema.spec
             var errors = Self.precedenceErrors(in: spec.matchingPrecedence, name: schema.metadata.name, at: path)
-            let methods = ["ByNamespace", "ByUser"]
+            let methods: [FlowControlV1.FlowDistinguisherMethodType] = [.byNamespace, .byUser]
             if let method = spec.distinguisherMethod?.type, !methods.contains(method) {
-                let value = BadValue.raw("flowcontrol.FlowDistinguisherMethod{Type:\(GoSyntax.quoted(method))}")
-                errors.append(.notSupported(path.child("distinguisherMethod").child("type"), value, methods))
+                let value = BadValue.raw(
+                    "flowcontrol.FlowDistinguisherMethod{Type:\(GoSyntax.quoted(method.rawValue))}"
+                )
+                errors.append(
+                    .notSupported(path.child("distinguisherMethod").child("type"), value, methods.map(\.rawValue))
+                )
             }
             let level = spec.priorityLevelConfiguration.name
             let place = path.child("priorityLevelConfiguration").child("name")
@@ -135,13 +139,19 @@ extension FlowSchemaRules {
     /// Validation of a FlowSchema's subjects: each kind has a field of its own.
     private enum FlowSubjectRules {
         static func errors(_ subject: FlowControlV1.Subject, _ path: FieldPath) -> [FieldError] {
-            let parts: [(kind: String, field: String, errors: [FieldError]?)] = [
-                ("ServiceAccount", "serviceAccount", subject.serviceAccount.map { Self.errors($0, path) }),
-                ("User", "user", subject.user.map { Check.required($0.name, path.child("user").child("name")) }),
-                ("Group", "group", subject.group.map { Check.required($0.name, path.child("group").child("name")) }),
+            let parts: [(kind: FlowControlV1.SubjectKind, field: String, errors: [FieldError]?)] = [
+                (.serviceAccount, "serviceAccount", subject.serviceAccount.map { Self.errors($0, path) }),
+                (.user, "user", subject.user.map { Check.required($0.name, path.child("user").child("name")) }),
+                (.group, "group", subject.group.map { Check.required($0.name, path.child("group").child("name")) }),
             ]
             guard let own = parts.first(where: { $0.kind == subject.kind }) else {
-                return [.notSupported(path.child("kind"), subject.kind, parts.map(\.kind).sorted())]
+                return [
+                    .notSupported(
+                        path.child("kind"),
+                        subject.kind,
+                        parts.map(\.kind).sorted { $0.rawValue < $1.rawValue }
+                    )
+                ]
             }
             let missing = "\(own.field) is required when subject kind is '\(own.kind)'"
             return (own.errors ?? [.required(path.child(own.field), missing)])

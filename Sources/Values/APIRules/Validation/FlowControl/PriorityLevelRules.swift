@@ -13,24 +13,24 @@ enum PriorityLevelRules {
             let path: FieldPath = "spec"
             let spec = level.spec
             var errors: [FieldError] = []
-            if (level.metadata.name == "exempt") != (spec.type == "Exempt") {
+            if (level.metadata.name == "exempt") != (spec.type == .exempt) {
                 let detail = "type must be 'Exempt' if and only if name is 'exempt'"
                 errors.append(.invalid(path.child("type"), spec.type, detail))
             }
             switch spec.type {
-            case "Exempt":
+            case .exempt:
                 if spec.limited != nil {
                     errors.append(.forbidden(path.child("limited"), "must be nil if the type is not Limited"))
                 }
                 if let exempt = spec.exempt { errors += Self.errors(exempt, path.child("exempt")) }
-            case "Limited":
+            case .limited:
                 if spec.exempt != nil {
                     errors.append(.forbidden(path.child("exempt"), "must be nil if the type is Limited"))
                 }
                 errors +=
                     spec.limited.map { Self.errors($0, path.child("limited")) }
                     ?? [.required(path.child("limited"), "must not be empty when type is Limited")]
-            default: errors.append(.notSupported(path.child("type"), spec.type, ["Exempt", "Limited"]))
+            default: errors.append(.notSupported(path.child("type"), spec.type, [.exempt, .limited]))
             }
             return errors
         }
@@ -70,13 +70,13 @@ enum PriorityLevelRules {
     private static func errors(_ response: FlowControlV1.LimitResponse, _ path: FieldPath) -> [FieldError] {
         let place = path.child("queuing")
         switch response.type {
-        case "Reject":
+        case .reject:
             let detail = "must be nil if limited.limitResponse.type is not Limited"
             return response.queuing == nil ? [] : [.forbidden(place, detail)]
-        case "Queue":
+        case .queue:
             let missing = "must not be empty if limited.limitResponse.type is Limited"
             return response.queuing.map { Self.errors($0, place) } ?? [.required(place, missing)]
-        default: return [.notSupported(path.child("type"), response.type, ["Queue", "Reject"])]
+        default: return [.notSupported(path.child("type"), response.type, [.queue, .reject])]
         }
     }
 

@@ -61,7 +61,7 @@ enum AutoscalerRules {
             }
             errors += Self.limitErrors(seconds, max: Self.windowSecondsMax, place)
         }
-        let selections = ["Disabled", "Max", "Min"]
+        let selections: [AutoscalingV2.ScalingPolicySelect] = [.disabled, .max, .min]
         if let policy = rules.selectPolicy, !selections.contains(policy) {
             errors.append(.notSupported(path.child("selectPolicy"), policy, selections))
         }
@@ -69,8 +69,8 @@ enum AutoscalerRules {
         if rules.policies.isEmpty { errors.append(.required(place, "must specify at least one Policy")) }
         for (index, policy) in rules.policies.enumerated() {
             let place = place.index(index)
-            if !["Percent", "Pods"].contains(policy.type) {
-                errors.append(.notSupported(place.child("type"), policy.type, ["Percent", "Pods"]))
+            if ![.percent, .pods].contains(policy.type) {
+                errors.append(.notSupported(place.child("type"), policy.type, [.percent, .pods]))
             }
             errors += Check.positive(policy.value, place.child("value"))
             errors += Check.positive(policy.periodSeconds, place.child("periodSeconds"))

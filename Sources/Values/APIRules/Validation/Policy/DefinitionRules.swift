@@ -24,7 +24,7 @@ enum DefinitionRules {
                     errors.append(.invalid(path.child("group"), spec.group, detail))
                 }
             }
-            errors += Check.oneOf(spec.scope, supported: ["Cluster", "Namespaced"], at: path.child("scope"))
+            errors += Check.oneOf(spec.scope, supported: [.cluster, .namespaced], at: path.child("scope"))
             errors += Self.versions(definition, path.child("versions"))
             errors += Self.names(spec.names, path.child("names"))
             errors += Self.parts(spec) { part, version, place in part.errors(version, place) }.shared
@@ -39,11 +39,11 @@ enum DefinitionRules {
             Self.pruningErrors(definition, from: nil) + Self.costs(definition, from: nil)
         }
         table.onUpdate(APIExtensionsV1.CustomResourceDefinition.self) { definition, old in
-            let isEstablished = old.isTrue("Established")
+            let isEstablished = old.isTrue(.established)
             let pairs = [
                 ("spec.group", definition.spec.group, old.spec.group, true),
                 ("spec.names.plural", definition.spec.names.plural, old.spec.names.plural, true),
-                ("spec.scope", definition.spec.scope, old.spec.scope, isEstablished),
+                ("spec.scope", definition.spec.scope.rawValue, old.spec.scope.rawValue, isEstablished),
                 ("spec.names.kind", definition.spec.names.kind, old.spec.names.kind, isEstablished),
             ]
             let names = TextSet(definition.spec.versions.map(\.name))
@@ -103,8 +103,8 @@ enum DefinitionRules {
         _ path: FieldPath
     ) -> [FieldError] {
         guard let conversion = spec.conversion else { return [] }
-        guard ["None", "Webhook"].contains(conversion.strategy) else {
-            return [.notSupported(path.child("strategy"), conversion.strategy, ["None", "Webhook"])]
+        guard [.noneValue, .webhook].contains(conversion.strategy) else {
+            return [.notSupported(path.child("strategy"), conversion.strategy, [.noneValue, .webhook])]
         }
         // The error paths use the field names of Kubernetes' internal type.
         let client = path.child("webhookClientConfig")
@@ -112,7 +112,7 @@ enum DefinitionRules {
         let config = conversion.webhook
         let known = config?.conversionReviewVersions ?? []
         var errors: [FieldError] = []
-        if conversion.strategy == "None" {
+        if conversion.strategy == .noneValue {
             let detail = "should not be set when strategy is not set to Webhook"
             if config?.clientConfig != nil { errors.append(.forbidden(client, detail)) }
             if !known.isEmpty { errors.append(.forbidden(versions, detail)) }

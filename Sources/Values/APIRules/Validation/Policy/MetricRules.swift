@@ -3,12 +3,14 @@ internal import Wire
 
 /// Validation of a HorizontalPodAutoscaler's metrics.
 enum MetricRules {
-    private static let types = ["ContainerResource", "External", "Object", "Pods", "Resource"]
+    private static let types: [AutoscalingV2.MetricSourceType] = [
+        .containerResource, .external, .object, .pods, .resource,
+    ]
 
     static func errors(_ spec: AutoscalingV2.HorizontalPodAutoscalerSpec, _ path: FieldPath) -> [FieldError] {
         let errors = spec.metrics.enumerated().flatMap { Self.errors($1, path.index($0)) }
         // Pod metrics have no values at zero replicas, so they cannot trigger a scale-up.
-        let wakes = spec.metrics.contains { $0.type == "Object" || $0.type == "External" }
+        let wakes = spec.metrics.contains { $0.type == .object || $0.type == .external }
         guard spec.minReplicas == 0, !wakes else { return errors }
         let detail = "must specify at least one Object or External metric to support scaling to zero replicas"
         return errors + [.forbidden(path, detail)]
@@ -20,13 +22,13 @@ enum MetricRules {
         if !Self.types.contains(metric.type) {
             errors.append(.notSupported(path.child("type"), metric.type, Self.types))
         }
-        let sources: [(type: String, field: String, errors: ((FieldPath) -> [FieldError])?)] = [
-            ("Object", "object", metric.object.map { source in { Self.errors(source, $0) } }),
-            ("External", "external", metric.external.map { source in { Self.errors(source, $0) } }),
-            ("Pods", "pods", metric.pods.map { source in { Self.errors(source, $0) } }),
-            ("Resource", "resource", metric.resource.map { source in { Self.errors(source, $0) } }),
+        let sources: [(type: AutoscalingV2.MetricSourceType, field: String, errors: ((FieldPath) -> [FieldError])?)] = [
+            (.object, "object", metric.object.map { source in { Self.errors(source, $0) } }),
+            (.external, "external", metric.external.map { source in { Self.errors(source, $0) } }),
+            (.pods, "pods", metric.pods.map { source in { Self.errors(source, $0) } }),
+            (.resource, "resource", metric.resource.map { source in { Self.errors(source, $0) } }),
             (
-                "ContainerResource", "containerResource",
+                .containerResource, "containerResource",
                 metric.containerResource.map { source in { Self.errors(source, $0) } }
             ),
         ]
@@ -80,7 +82,7 @@ enum MetricRules {
         let (name, container) = (path.child("name"), path.child("container"))
         var errors =
             source.name.isEmpty
-            ? [.required(name, "must specify a resource name")] : QuotaNames.containerErrors(source.name, name)
+            ? [.required(name, "must specify a resource name")] : QuotaNames.containerErrors(source.name.rawValue, name)
         errors +=
             source.container.isEmpty
             ? [.required(container, "must specify a container")]
@@ -120,7 +122,7 @@ enum MetricRules {
         var errors: [FieldError] = []
         let place = path.child("type")
         if target.type.isEmpty { errors.append(.required(place, "must specify a metric target type")) }
-        if !["Utilization", "Value", "AverageValue"].contains(target.type) {
+        if ![.utilization, .value, .averageValue].contains(target.type) {
             errors.append(.invalid(place, target.type, "must be either Utilization, Value, or AverageValue"))
         }
         for (name, amount) in [("value", target.value), ("averageValue", target.averageValue)] {

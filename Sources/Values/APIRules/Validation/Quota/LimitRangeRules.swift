@@ -2,30 +2,30 @@ internal import KubernetesAPI
 
 /// Validation of LimitRanges.
 enum LimitRangeRules {
-    private static let types: TextSet = ["Pod", "Container", "PersistentVolumeClaim"]
+    private static let types: [CoreV1.LimitType] = [.pod, .container, .persistentVolumeClaim]
 
     static func register(_ table: inout ValidationRules.Registration) {
         table.always(CoreV1.LimitRange.self) { range in
-            var seen: TextSet = []
+            var seen: Set<CoreV1.LimitType> = []
             return range.spec.limits.enumerated().flatMap { index, limit -> [FieldError] in
                 let path = FieldPath("spec.limits").index(index)
                 var errors = Self.typeErrors(limit.type, path.child("type"))
                 if !seen.insert(limit.type).inserted {
-                    errors.append(.duplicate(path.child("type"), .string(limit.type)))
+                    errors.append(.duplicate(path.child("type"), .string(limit.type.rawValue)))
                 }
                 return errors + Self.errors(limit, path)
             }
         }
     }
 
-    private static func typeErrors(_ type: String, _ path: FieldPath) -> [FieldError] {
-        let errors = Check.name(type, at: path, rule: NameRules.qualifiedName)
-        guard errors.isEmpty, !type.contains("/"), !Self.types.contains(type) else { return errors }
+    private static func typeErrors(_ type: CoreV1.LimitType, _ path: FieldPath) -> [FieldError] {
+        let errors = Check.name(type.rawValue, at: path, rule: NameRules.qualifiedName)
+        guard errors.isEmpty, !type.rawValue.contains("/"), !Self.types.contains(type) else { return errors }
         return [.invalid(path, type, "must be a standard limit type or fully qualified")]
     }
 
     private static func errors(_ limit: CoreV1.LimitRangeItem, _ path: FieldPath) -> [FieldError] {
-        let isOfPods = limit.type == "Pod" || limit.type == "Container"
+        let isOfPods = limit.type == .pod || limit.type == .container
         func names(_ amounts: [String: Resource.Quantity], _ field: String) -> [FieldError] {
             amounts.keys.sorted().flatMap { name in
                 let place = path.child(field).key(name)
@@ -33,7 +33,7 @@ enum LimitRangeRules {
             }
         }
         var errors = names(limit.max, "max") + names(limit.min, "min")
-        if limit.type == "Pod" {
+        if limit.type == .pod {
             for (field, amounts) in [("default", limit.default), ("defaultRequest", limit.defaultRequest)] {
                 guard !amounts.isEmpty else { continue }
                 errors.append(.forbidden(path.child(field), "may not be specified when `type` is 'Pod'"))
@@ -41,13 +41,13 @@ enum LimitRangeRules {
         } else {
             errors += names(limit.default, "default") + names(limit.defaultRequest, "defaultRequest")
         }
-        if limit.type == "PersistentVolumeClaim", limit.min["storage"] == nil, limit.max["storage"] == nil {
+        if limit.type == .persistentVolumeClaim, limit.min["storage"] == nil, limit.max["storage"] == nil {
             let detail = "either minimum or maximum storage value is required, but neither was provided"
             errors.append(.required(path.child("limits"), detail))
         }
         errors += names(limit.maxLimitRequestRatio, "maxLimitRequestRatio")
         var all = TextSet(limit.max.keys).union(limit.min.keys).union(limit.maxLimitRequestRatio.keys)
-        if limit.type != "Pod" { all = all.union(limit.default.keys).union(limit.defaultRequest.keys) }
+        if limit.type != .pod { all = all.union(limit.default.keys).union(limit.defaultRequest.keys) }
         return errors + all.sorted().flatMap { Self.amountErrors(in: limit, name: $0, at: path) }
     }
 
@@ -57,7 +57,7 @@ enum LimitRangeRules {
         name: String,
         at path: FieldPath
     ) -> [FieldError] {
-        let isPod = limit.type == "Pod"
+        let isPod = limit.type == .pod
         let (min, max) = (limit.min[name]?.amount, limit.max[name]?.amount)
         let standard = isPod ? nil : limit.default[name]?.amount
         let request = isPod ? nil : limit.defaultRequest[name]?.amount

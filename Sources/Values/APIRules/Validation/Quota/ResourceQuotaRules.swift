@@ -2,11 +2,11 @@ internal import KubernetesAPI
 
 /// Validation of ResourceQuotas.
 enum ResourceQuotaRules {
-    private static let scopes: TextSet = [
-        "Terminating", "NotTerminating", "BestEffort", "NotBestEffort", "PriorityClass", "CrossNamespacePodAffinity",
+    private static let scopes: [CoreV1.ResourceQuotaScope] = [
+        .terminating, .notTerminating, .bestEffort, .notBestEffort, .priorityClass, .crossNamespacePodAffinity,
     ]
-    private static let existing: TextSet = [
-        "Terminating", "NotTerminating", "BestEffort", "NotBestEffort", "CrossNamespacePodAffinity",
+    private static let existing: [CoreV1.ResourceQuotaScope] = [
+        .terminating, .notTerminating, .bestEffort, .notBestEffort, .crossNamespacePodAffinity,
     ]
     private static let existingOnly =
         "must be 'Exists' when scope is any of ResourceQuotaScopeTerminating, ResourceQuotaScopeNotTerminating, "
@@ -62,15 +62,15 @@ enum ResourceQuotaRules {
         errors += Self.misfits(scope, names).map { _ in
             .invalid(path, scope, "unsupported scope applied to resource")
         }
-        if Self.existing.contains(scope), requirement.operator != "Exists" {
+        if Self.existing.contains(scope), requirement.operator != .exists {
             errors.append(.invalid(path.child("operator"), requirement.operator, Self.existingOnly))
         }
         switch requirement.operator {
-        case "In", "NotIn":
+        case .in, .notIn:
             guard requirement.values.isEmpty else { break }
             let detail = "must be at least one value when `operator` is 'In' or 'NotIn' for scope selector"
             errors.append(.required(path.child("values"), detail))
-        case "Exists", "DoesNotExist":
+        case .exists, .doesNotExist:
             guard !requirement.values.isEmpty else { break }
             let detail = "must be no value when `operator` is 'Exist' or 'DoesNotExist' for scope selector"
             errors.append(.invalid(path.child("values"), .raw(GoSyntax.list(requirement.values)), detail))
@@ -81,18 +81,17 @@ enum ResourceQuotaRules {
     }
 
     /// The resource names that a quota scope does not support.
-    private static func misfits(_ scope: String, _ names: [String]) -> [String] {
+    private static func misfits(_ scope: CoreV1.ResourceQuotaScope, _ names: [String]) -> [String] {
         guard Self.scopes.contains(scope) else { return [] }
         return names.filter { name in
             guard QuotaNames.isQuota(name), name != "pods" else { return false }
-            if scope == "BestEffort" { return true }
+            if scope == .bestEffort { return true }
             return !["cpu", "memory", "limits.cpu", "limits.memory", "requests.cpu", "requests.memory"].contains(name)
         }
     }
 
-    private static func isContradictory(_ scopes: [String]) -> Bool {
-        [["BestEffort", "NotBestEffort"], ["Terminating", "NotTerminating"]].contains { pair in
-            pair.allSatisfy(scopes.contains)
-        }
+    private static func isContradictory(_ scopes: [CoreV1.ResourceQuotaScope]) -> Bool {
+        (scopes.contains(.bestEffort) && scopes.contains(.notBestEffort))
+            || (scopes.contains(.terminating) && scopes.contains(.notTerminating))
     }
 }

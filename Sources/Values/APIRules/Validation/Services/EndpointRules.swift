@@ -10,7 +10,7 @@ enum EndpointRules {
 
     static func register(_ table: inout ValidationRules.Registration) {
         table.always(DiscoveryV1.EndpointSlice.self) { slice in
-            var errors = Check.oneOf(slice.addressType, supported: ["FQDN", "IPv4", "IPv6"], at: "addressType")
+            var errors = Check.oneOf(slice.addressType, supported: [.fqdn, .ipv4, .ipv6], at: "addressType")
             errors += Self.errors(in: slice.endpoints, type: slice.addressType, at: "endpoints")
             return errors + Self.errors(slice.ports, "ports")
         }
@@ -23,7 +23,7 @@ enum EndpointRules {
 
     private static func errors(
         in endpoints: [DiscoveryV1.Endpoint],
-        type: String,
+        type: DiscoveryV1.AddressType,
         at path: FieldPath
     ) -> [FieldError] {
         if endpoints.count > Self.endpointsMax {
@@ -50,13 +50,13 @@ enum EndpointRules {
             + Check.unique(zones) + zones.flatMap { Check.name($0.value, at: $0.path, rule: NameRules.labelValue) }
     }
 
-    private static func errors(in address: String, type: String, at path: FieldPath) -> [FieldError] {
+    private static func errors(in address: String, type: DiscoveryV1.AddressType, at path: FieldPath) -> [FieldError] {
         switch type {
-        case "IPv4", "IPv6":
-            (IPAddress(address)?.isIPv4 == (type == "IPv4")
+        case .ipv4, .ipv6:
+            (IPAddress(address)?.isIPv4 == (type == .ipv4)
                 ? [] : [.invalid(path, address, "must be a valid \(type) address")])
                 + Check.nonSpecialAddress(address, path)
-        case "FQDN": Check.name(address, at: path, rule: NameRules.dnsSubdomain)
+        case .fqdn: Check.name(address, at: path, rule: NameRules.dnsSubdomain)
         default: []
         }
     }
@@ -69,7 +69,7 @@ enum EndpointRules {
             let name = port.name ?? ""
             var errors = name.isEmpty ? [] : Check.name(name, at: place.child("name"), rule: NameRules.dnsLabel)
             if !names.insert(name).inserted { errors.append(.duplicate(place.child("name"), .string(name))) }
-            return errors + Check.oneOf(ifSet: port.protocol, ["SCTP", "TCP", "UDP"], place.child("protocol"))
+            return errors + Check.oneOf(ifSet: port.protocol, [.sctp, .tcp, .udp], place.child("protocol"))
                 + Check.name(ifSet: port.appProtocol, place.child("appProtocol"), NameRules.qualifiedName)
         }
     }
@@ -93,7 +93,7 @@ enum EndpointRules {
             if port.name.isEmpty, subset.ports.count > 1 { errors.append(.required(place.child("name"))) }
             errors += Check.name(unlessEmpty: port.name, place.child("name"), NameRules.dnsLabel)
             errors += Check.portNumber(port.port, place.child("port"))
-            errors += Check.oneOf(port.protocol, supported: ["SCTP", "TCP", "UDP"], at: place.child("protocol"))
+            errors += Check.oneOf(port.protocol, supported: [.sctp, .tcp, .udp], at: place.child("protocol"))
             errors += Check.name(ifSet: port.appProtocol, place.child("appProtocol"), NameRules.qualifiedName)
         }
         return errors

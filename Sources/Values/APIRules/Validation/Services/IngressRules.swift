@@ -4,7 +4,7 @@ internal import Wire
 
 /// Validation of Ingresses.
 enum IngressRules {
-    private static let pathTypes = ["Exact", "ImplementationSpecific", "Prefix"]
+    private static let pathTypes: [NetworkingV1.PathType] = [.exact, .implementationSpecific, .prefix]
 
     static func register(_ table: inout ValidationRules.Registration) {
         table.always(NetworkingV1.Ingress.self) { ingress in Self.errors(ingress.spec, "spec") }
@@ -67,7 +67,7 @@ enum IngressRules {
         let isAbsolute = entry.path.hasPrefix("/")
         switch entry.pathType {
         case nil: return [.required(path.child("pathType"), "pathType must be specified")]
-        case "Exact", "Prefix":
+        case .exact, .prefix:
             if !isAbsolute { errors.append(.invalid(path.child("path"), entry.path, "must be an absolute path")) }
             for part in ["//", "/./", "/../", "%2f", "%2F"] where entry.path.contains(part) {
                 errors.append(.invalid(path.child("path"), entry.path, "must not contain '\(part)'"))
@@ -75,7 +75,7 @@ enum IngressRules {
             for end in ["/..", "/."] where entry.path.hasSuffix(end) {
                 errors.append(.invalid(path.child("path"), entry.path, "cannot end with '\(end)'"))
             }
-        case "ImplementationSpecific":
+        case .implementationSpecific:
             if !entry.path.isEmpty, !isAbsolute {
                 errors.append(.invalid(path.child("path"), entry.path, "must be an absolute path"))
             }

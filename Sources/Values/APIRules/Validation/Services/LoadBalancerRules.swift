@@ -18,7 +18,7 @@ enum LoadBalancerRules {
 
     static func errors(_ service: CoreV1.Service, _ path: FieldPath) -> [FieldError] {
         let spec = service.spec
-        let isBalanced = spec.type == "LoadBalancer"
+        let isBalanced = spec.type == .loadBalancer
         var errors = Self.rangeErrors(service, path.child("LoadBalancerSourceRanges"))
         if spec.allocateLoadBalancerNodePorts != nil, !isBalanced {
             errors.append(.forbidden(path.child("allocateLoadBalancerNodePorts"), Self.onlyForBalancers))
@@ -33,7 +33,7 @@ enum LoadBalancerRules {
 
     private static func rangeErrors(_ service: CoreV1.Service, _ path: FieldPath) -> [FieldError] {
         let ranges = service.spec.loadBalancerSourceRanges
-        let isBalanced = service.spec.type == "LoadBalancer"
+        let isBalanced = service.spec.type == .loadBalancer
         guard ranges.isEmpty else {
             return (isBalanced ? [] : [.forbidden(path, Self.onlyForBalancers)])
                 + ranges.enumerated().flatMap { Check.network($1.trimmed, path.index($0)) }
@@ -56,12 +56,12 @@ enum LoadBalancerRules {
     }
 
     private static func needsHealthCheck(_ spec: CoreV1.ServiceSpec) -> Bool {
-        spec.type == "LoadBalancer" && spec.externalTrafficPolicy == "Local"
+        spec.type == .loadBalancer && spec.externalTrafficPolicy == .local
     }
 
     static func updateErrors(_ spec: CoreV1.ServiceSpec, from old: CoreV1.ServiceSpec) -> [FieldError] {
         var errors: [FieldError] = []
-        if spec.type == "LoadBalancer", old.type == "LoadBalancer", spec.loadBalancerClass != old.loadBalancerClass {
+        if spec.type == .loadBalancer, old.type == .loadBalancer, spec.loadBalancerClass != old.loadBalancerClass {
             let value = spec.loadBalancerClass.map { BadValue.string($0) } ?? .null
             errors.append(.invalid("spec.loadBalancerClass", value, "may not change once set"))
         }

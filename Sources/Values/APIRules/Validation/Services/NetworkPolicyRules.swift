@@ -3,8 +3,8 @@ internal import KubernetesAPI
 
 /// Validation of NetworkPolicies.
 enum NetworkPolicyRules {
-    private static let protocols = ["SCTP", "TCP", "UDP"]
-    private static let types = ["Egress", "Ingress"]
+    private static let protocols: [CoreV1.PortProtocol] = [.sctp, .tcp, .udp]
+    private static let types: [NetworkingV1.PolicyType] = [.egress, .ingress]
 
     static func register(_ table: inout ValidationRules.Registration) {
         table.always(NetworkingV1.NetworkPolicy.self) { Self.errors($0.spec, "spec") }

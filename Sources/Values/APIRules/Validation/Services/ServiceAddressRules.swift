@@ -4,12 +4,12 @@ internal import Wire
 
 /// Validation of a Service's cluster IPs, at most one per IP family.
 enum ServiceAddressRules {
-    private static let families = ["IPv4", "IPv6"]
-    private static let policies = ["PreferDualStack", "RequireDualStack", "SingleStack"]
+    private static let families: [CoreV1.IPFamily] = [.ipv4, .ipv6]
+    private static let policies: [CoreV1.IPFamilyPolicy] = [.preferDualStack, .requireDualStack, .singleStack]
 
     static func errors(_ spec: CoreV1.ServiceSpec, _ path: FieldPath) -> [FieldError] {
         // An ExternalName Service may not set these fields at all, which is checked separately.
-        guard spec.type != "ExternalName" else { return [] }
+        guard spec.type != .externalName else { return [] }
         let place = path.child("clusterIPs")
         let addresses = spec.statedClusterIPs
         let shown = BadValue.raw(GoSyntax.list(spec.clusterIPs))
@@ -35,7 +35,7 @@ enum ServiceAddressRules {
             errors.append(.invalid(place, shown, "may specify no more than one IP for each IP family"))
         }
         for (index, (address, family)) in zip(addresses, spec.ipFamilies).enumerated()
-        where Self.families.contains(family) && Self.isIPv6(address) != (family == "IPv6") {
+        where Self.families.contains(family) && Self.isIPv6(address) != (family == .ipv6) {
             let detail = "expected an \(family) value as indicated by `ipFamilies[\(index)]`"
             errors.append(.invalid(place.index(index), address, detail))
         }
@@ -48,11 +48,11 @@ enum ServiceAddressRules {
 
     private static func familyErrors(_ spec: CoreV1.ServiceSpec, _ path: FieldPath) -> [FieldError] {
         var errors: [FieldError] = []
-        var seen: TextSet = []
+        var seen: Set<CoreV1.IPFamily> = []
         for (index, family) in spec.ipFamilies.enumerated() {
             let place = path.child("ipFamilies").index(index)
             if !Self.families.contains(family) { errors.append(.notSupported(place, family, Self.families)) }
-            if !seen.insert(family).inserted { errors.append(.duplicate(place, .string(family))) }
+            if !seen.insert(family).inserted { errors.append(.duplicate(place, .string(family.rawValue))) }
         }
         if let policy = spec.ipFamilyPolicy, !Self.policies.contains(policy) {
             errors.append(.notSupported(path.child("ipFamilyPolicy"), policy, Self.policies))
@@ -63,7 +63,7 @@ enum ServiceAddressRules {
     /// Validates an update: a second cluster IP may be added or removed, but the first is immutable, unless the Service
     /// is or was of type ExternalName.
     static func updateErrors(_ spec: CoreV1.ServiceSpec, from old: CoreV1.ServiceSpec) -> [FieldError] {
-        guard spec.type != "ExternalName", old.type != "ExternalName", !(spec.isHeadless && old.isHeadless) else {
+        guard spec.type != .externalName, old.type != .externalName, !(spec.isHeadless && old.isHeadless) else {
             return []
         }
         let errors = Self.changeErrors(
@@ -75,8 +75,8 @@ enum ServiceAddressRules {
         guard !spec.isHeadless, !old.isHeadless else { return errors }
         return errors
             + Self.changeErrors(
-                in: spec.ipFamilies,
-                from: old.ipFamilies,
+                in: spec.ipFamilies.map(\.rawValue),
+                from: old.ipFamilies.map(\.rawValue),
                 spec: spec,
                 field: (path: "spec.ipFamilies", one: "ipFamily")
             )
@@ -98,9 +98,9 @@ enum ServiceAddressRules {
         for index in 0..<count where new[index] != old[index] {
             errors.append(.invalid(field.path.index(index), shown, "may not change once set"))
         }
-        if old.count > new.count, spec.ipFamilyPolicy != "SingleStack" {
+        if old.count > new.count, spec.ipFamilyPolicy != .singleStack {
             let detail = "must be set to 'SingleStack' when releasing the secondary \(field.one)"
-            let policy = spec.ipFamilyPolicy.map { BadValue.string($0) } ?? .null
+            let policy = spec.ipFamilyPolicy.map { BadValue.string($0.rawValue) } ?? .null
             errors.append(.invalid("spec.ipFamilyPolicy", policy, detail))
         }
         return errors

@@ -17,7 +17,7 @@ enum ServicePortRules {
                 errors.append(.required(place.child("name")))
             }
             errors += Check.portNumber(port.port, place.child("port"))
-            errors += Check.oneOf(port.protocol, supported: ["SCTP", "TCP", "UDP"], at: place.child("protocol"))
+            errors += Check.oneOf(port.protocol, supported: [.sctp, .tcp, .udp], at: place.child("protocol"))
             errors += Check.portNumberOrName(port.targetPort, place.child("targetPort"))
             if let name = port.appProtocol {
                 errors += Check.name(name, at: place.child("appProtocol"), rule: NameRules.qualifiedName)
@@ -30,7 +30,7 @@ enum ServicePortRules {
     static func nodePortErrors(_ spec: CoreV1.ServiceSpec, _ path: FieldPath) -> [FieldError] {
         var errors: [FieldError] = []
         let nodePorts = spec.ports.enumerated().filter { $1.nodePort != 0 }
-        if spec.type == "ClusterIP" {
+        if spec.type == .clusterIP {
             errors += nodePorts.map { index, _ in
                 .forbidden(path.index(index).child("nodePort"), "may not be used when `type` is 'ClusterIP'")
             }

@@ -3,13 +3,13 @@ internal import Wire
 
 /// Validation of Services. The server checks whether an IP or node port is free.
 enum ServiceSpecRules {
-    private static let types = ["ClusterIP", "ExternalName", "LoadBalancer", "NodePort"]
+    private static let types: [CoreV1.ServiceType] = [.clusterIP, .externalName, .loadBalancer, .nodePort]
 
     static func register(_ table: inout ValidationRules.Registration) {
         table.always(CoreV1.Service.self) { service in Self.errors(service, "spec") }
         table.onStatus(CoreV1.Service.self) { service, _ in
             let points = service.status.loadBalancer.ingress
-            guard service.spec.type == "LoadBalancer" || points.isEmpty else {
+            guard service.spec.type == .loadBalancer || points.isEmpty else {
                 let detail = "may only be used when `spec.type` is 'LoadBalancer'"
                 return [.forbidden("status.loadBalancer.ingress", detail)]
             }
@@ -24,13 +24,13 @@ enum ServiceSpecRules {
     private static func errors(_ service: CoreV1.Service, _ path: FieldPath) -> [FieldError] {
         let spec = service.spec
         var errors: [FieldError] = []
-        if spec.ports.isEmpty, !spec.isHeadless, spec.type != "ExternalName" {
+        if spec.ports.isEmpty, !spec.isHeadless, spec.type != .externalName {
             errors.append(.required(path.child("ports")))
         }
         switch spec.type {
-        case "ExternalName": errors += Self.externalNameErrors(spec, path)
-        case "LoadBalancer", "NodePort":
-            if spec.type == "LoadBalancer" { errors += LoadBalancerRules.portErrors(spec.ports, path.child("ports")) }
+        case .externalName: errors += Self.externalNameErrors(spec, path)
+        case .loadBalancer, .nodePort:
+            if spec.type == .loadBalancer { errors += LoadBalancerRules.portErrors(spec.ports, path.child("ports")) }
             if spec.isHeadless {
                 let detail = "may not be set to 'None' for \(spec.type) services"
                 errors.append(.invalid(path.child("clusterIPs").index(0), "None", detail))
@@ -69,12 +69,12 @@ enum ServiceSpecRules {
     private static func affinityErrors(_ spec: CoreV1.ServiceSpec, _ path: FieldPath) -> [FieldError] {
         let errors = Check.oneOf(
             spec.sessionAffinity,
-            supported: ["ClientIP", "None"],
+            supported: [.clientIP, .noneValue],
             at: path.child("sessionAffinity")
         )
         let place = path.child("sessionAffinityConfig")
-        guard spec.sessionAffinity == "ClientIP" else {
-            guard spec.sessionAffinity == "None", spec.sessionAffinityConfig != nil else { return errors }
+        guard spec.sessionAffinity == .clientIP else {
+            guard spec.sessionAffinity == .noneValue, spec.sessionAffinityConfig != nil else { return errors }
             return errors + [.forbidden(place, "must not be set when session affinity is None")]
         }
         let missing = "when session affinity type is ClientIP"
@@ -88,10 +88,10 @@ enum ServiceSpecRules {
 
     private static func trafficErrors(_ spec: CoreV1.ServiceSpec, _ path: FieldPath) -> [FieldError] {
         var errors: [FieldError] = []
-        let policies = ["Cluster", "Local"]
+        let policies: [CoreV1.ServiceTrafficPolicy] = [.cluster, .local]
         let isExternal =
-            spec.type == "NodePort" || spec.type == "LoadBalancer"
-            || (spec.type == "ClusterIP" && !spec.externalIPs.isEmpty)
+            spec.type == .nodePort || spec.type == .loadBalancer
+            || (spec.type == .clusterIP && !spec.externalIPs.isEmpty)
         let place = path.child("externalTrafficPolicy")
         if isExternal {
             errors += Check.oneOf(spec.externalTrafficPolicy, supported: policies, at: place)

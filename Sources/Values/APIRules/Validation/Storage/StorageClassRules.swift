@@ -9,12 +9,13 @@ enum StorageClassRules {
     static func register(_ table: inout ValidationRules.Registration) {
         table.always(StorageV1.StorageClass.self) { storageClass in
             Self.driverErrors(storageClass.provisioner, "provisioner") + Self.parameterErrors(storageClass.parameters)
-                + Self.wordErrors(in: storageClass.reclaimPolicy, words: ["Delete", "Retain"], at: "reclaimPolicy")
-                + Self.wordErrors(
-                    in: storageClass.volumeBindingMode,
-                    words: ["Immediate", "WaitForFirstConsumer"],
-                    at: "volumeBindingMode"
-                ) + Self.errors(storageClass.allowedTopologies, "allowedTopologies")
+                + Check.oneOf(ifSet: storageClass.reclaimPolicy, [.delete, .retain], "reclaimPolicy")
+                + Check.oneOf(
+                    ifSet: storageClass.volumeBindingMode,
+                    [.immediate, .waitForFirstConsumer],
+                    "volumeBindingMode"
+                )
+                + Self.errors(storageClass.allowedTopologies, "allowedTopologies")
         }
         table.always(StorageV1beta1.VolumeAttributesClass.self) { attributes in
             let errors = Self.driverErrors(attributes.driverName, "driverName")
@@ -25,11 +26,6 @@ enum StorageClassRules {
 
     private static func driverErrors(_ name: String, _ path: FieldPath) -> [FieldError] {
         Check.name(required: name.lowercased(), path, NameRules.qualifiedName)
-    }
-
-    private static func wordErrors(in word: String?, words: [String], at path: FieldPath) -> [FieldError] {
-        guard let word, !words.contains(word) else { return [] }
-        return [.notSupported(path, word, words)]
     }
 
     private static func errors(_ terms: [CoreV1.TopologySelectorTerm], _ path: FieldPath) -> [FieldError] {

@@ -31,7 +31,7 @@ enum StorageDriverRules {
 
     private static func errors(_ spec: StorageV1.CSIDriverSpec, _ path: FieldPath) -> [FieldError] {
         var errors: [FieldError] = []
-        let policies = ["File", "None", "ReadWriteOnceWithFSType"]
+        let policies: [StorageV1.FSGroupPolicy] = [.file, .noneValue, .readWriteOnceWithFSType]
         if let policy = spec.fsGroupPolicy, !policies.contains(policy) {
             errors.append(.notSupported(path.child("fsGroupPolicy"), policy, policies))
         }
@@ -48,7 +48,7 @@ enum StorageDriverRules {
             let detail = "may not specify a duration \(limit)"
             errors.append(.invalid(place.child("expirationSeconds"), .integer(seconds), detail))
         }
-        let modes = ["Persistent", "Ephemeral"]
+        let modes: [StorageV1.VolumeLifecycleMode] = [.persistent, .ephemeral]
         return errors
             + spec.volumeLifecycleModes.filter { !modes.contains($0) }.map { mode in
                 .notSupported(path.child("volumeLifecycleModes"), mode, modes)

@@ -3,8 +3,10 @@ internal import Wire
 
 /// Validation of PersistentVolumes and PersistentVolumeClaims.
 enum VolumeClaimRules {
-    private static let volumeModes = ["Block", "Filesystem"]
-    private static let modes = ["ReadOnlyMany", "ReadWriteMany", "ReadWriteOnce", "ReadWriteOncePod"]
+    private static let volumeModes: [CoreV1.PersistentVolumeMode] = [.block, .filesystem]
+    private static let modes: [CoreV1.PersistentVolumeAccessMode] = [
+        .readOnlyMany, .readWriteMany, .readWriteOnce, .readWriteOncePod,
+    ]
 
     static func register(_ table: inout ValidationRules.Registration) {
         table.always(CoreV1.PersistentVolumeClaim.self) { claim in Self.errors(claim.spec, "spec") }
@@ -127,9 +129,9 @@ enum VolumeClaimRules {
         return errors + Check.name(unlessEmpty: group, path.child("apiGroup"), NameRules.dnsSubdomain)
     }
 
-    private static func modeErrors(_ modes: [String], _ path: FieldPath) -> [FieldError] {
+    private static func modeErrors(_ modes: [CoreV1.PersistentVolumeAccessMode], _ path: FieldPath) -> [FieldError] {
         var errors = modes.filter { !Self.modes.contains($0) }.map { FieldError.notSupported(path, $0, Self.modes) }
-        if modes.contains("ReadWriteOncePod"), modes.count > 1 {
+        if modes.contains(.readWriteOncePod), modes.count > 1 {
             errors.append(.forbidden(path, "may not use ReadWriteOncePod with other access modes"))
         }
         return errors
@@ -153,9 +155,9 @@ enum VolumeClaimRules {
         if old.spec.volumeName.isEmpty { allowed.volumeName = claim.spec.volumeName }
         if old.spec.storageClassName == nil { allowed.storageClassName = claim.spec.storageClassName }
         let storage = claim.spec.resources.requests["storage"]
-        if old.status.phase == "Bound", let storage { allowed.resources.requests["storage"] = storage }
+        if old.status.phase == .bound, let storage { allowed.resources.requests["storage"] = storage }
         let attributes = claim.spec.volumeAttributesClassName
-        if old.status.phase == "Bound", attributes != nil { allowed.volumeAttributesClassName = attributes }
+        if old.status.phase == .bound, attributes != nil { allowed.volumeAttributesClassName = attributes }
         var errors: [FieldError] = []
         if allowed != claim.spec {
             let changes = MessageDifference.paths(between: claim.spec.underlying, and: allowed.underlying, at: "spec")

@@ -4,8 +4,8 @@ internal import Wire
 /// Validation of the volume sources that pods and persistent volumes share. Of the in-tree plugins that no kubelet of
 /// ours mounts, `SchemaRules` checks the required fields, and nothing else is checked.
 enum VolumeSourceRules {
-    private static let hostPathTypes = [
-        "", "BlockDevice", "CharDevice", "Directory", "DirectoryOrCreate", "File", "FileOrCreate", "Socket",
+    private static let hostPathTypes: [CoreV1.HostPathType] = [
+        .unset, .blockDevice, .charDevice, .directory, .directoryOrCreate, .file, .fileOrCreate, .socket,
     ]
 
     static func errors(_ source: CoreV1.PersistentVolumeSource, _ path: FieldPath) -> [FieldError] {

@@ -33,7 +33,7 @@ enum CronJobRules {
             errors.append(.invalid(schedule, spec.schedule, detail))
         }
         errors += Check.nonNegative(spec.startingDeadlineSeconds, path.child("startingDeadlineSeconds"))
-        let policies = ["Allow", "Forbid", "Replace"]
+        let policies: [BatchV1.ConcurrencyPolicy] = [.allow, .forbid, .replace]
         errors += Check.oneOf(spec.concurrencyPolicy, supported: policies, at: path.child("concurrencyPolicy"))
         let template = path.child("jobTemplate.spec")
         errors += JobRules.errors(spec.jobTemplate.spec, template)

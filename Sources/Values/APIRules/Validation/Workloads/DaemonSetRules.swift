@@ -22,8 +22,8 @@ enum DaemonSetRules {
     }
 
     private static func errors(_ strategy: AppsV1.DaemonSetUpdateStrategy, _ path: FieldPath) -> [FieldError] {
-        guard strategy.type == "RollingUpdate" else {
-            return Check.oneOf(strategy.type, supported: ["RollingUpdate", "OnDelete"], at: path.child("type"))
+        guard strategy.type == .rollingUpdate else {
+            return Check.oneOf(strategy.type, supported: [.rollingUpdate, .onDelete], at: path.child("type"))
         }
         let place = path.child("rollingUpdate")
         guard let rolling = strategy.rollingUpdate else { return [.required(place)] }

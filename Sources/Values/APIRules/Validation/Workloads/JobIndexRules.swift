@@ -3,7 +3,7 @@ internal import Wire
 
 /// Validation of a Job's completion mode, `Indexed` or `NonIndexed`.
 enum JobIndexRules {
-    private static let modes = ["NonIndexed", "Indexed"]
+    private static let modes: [BatchV1.CompletionMode] = [.nonIndexed, .indexed]
     /// The limit on parallelism and failed indexes, so that the status can list them.
     private static let listedMax: Int32 = 100_000
     /// The stricter limit for Jobs with `backoffLimitPerIndex` and more than `listedMax` completions.
@@ -13,7 +13,7 @@ enum JobIndexRules {
         if let mode = spec.completionMode, !Self.modes.contains(mode) {
             return [.notSupported(path.child("completionMode"), mode, Self.modes)]
         }
-        guard spec.completionMode == "Indexed" else {
+        guard spec.completionMode == .indexed else {
             return [
                 ("backoffLimitPerIndex", spec.backoffLimitPerIndex), ("maxFailedIndexes", spec.maxFailedIndexes),
             ].compactMap { name, value in

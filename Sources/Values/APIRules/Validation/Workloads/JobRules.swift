@@ -44,7 +44,8 @@ enum JobRules {
         errors += SuccessPolicyRules.errors(spec, path.child("successPolicy"))
         if let policy = spec.podReplacementPolicy {
             // A pod failure policy needs to know how a pod ended, so a terminating pod cannot be replaced yet.
-            let policies = spec.podFailurePolicy == nil ? ["Failed", "TerminatingOrFailed"] : ["Failed"]
+            let policies: [BatchV1.PodReplacementPolicy] =
+                spec.podFailurePolicy == nil ? [.failed, .terminatingOrFailed] : [.failed]
             if !policies.contains(policy) {
                 errors.append(.notSupported(path.child("podReplacementPolicy"), policy, policies))
             }
@@ -55,17 +56,17 @@ enum JobRules {
 
     private static func restartErrors(_ spec: BatchV1.JobSpec, _ path: FieldPath) -> [FieldError] {
         let policy = spec.template.spec.restartPolicy
-        if policy.isEmpty || policy == "Always" {
+        if policy.isEmpty || policy == .always {
             return [.required(path, #"valid values: "OnFailure", "Never""#)]
         }
-        let errors = Check.oneOf(policy, supported: ["OnFailure", "Never"], at: path)
-        guard errors.isEmpty, spec.podFailurePolicy != nil, policy != "Never" else { return errors }
+        let errors = Check.oneOf(policy, supported: [.onFailure, .never], at: path)
+        guard errors.isEmpty, spec.podFailurePolicy != nil, policy != .never else { return errors }
         return [.invalid(path, policy, #"only "Never" is supported when podFailurePolicy is specified"#)]
     }
 
     /// The pods of an indexed job have the job's name and their index as host names.
     private static func hostnameErrors(_ job: BatchV1.Job) -> [FieldError] {
-        guard job.spec.completionMode == "Indexed", let count = job.spec.completions, count > 0 else { return [] }
+        guard job.spec.completionMode == .indexed, let count = job.spec.completions, count > 0 else { return [] }
         let hostname = "\(job.metadata.name)-\(count - 1)"
         guard !NameRules.dnsLabel(hostname).isEmpty else { return [] }
         let detail = "will not able to create pod with invalid DNS label: \(hostname)"
@@ -78,7 +79,7 @@ enum JobRules {
         if spec.completions != old.spec.completions {
             let place = path.child("completions")
             let value = spec.completions.map { BadValue.integer($0) } ?? .null
-            if spec.completionMode != "Indexed" {
+            if spec.completionMode != .indexed {
                 errors.append(.invalid(place, value, Check.immutable))
             } else if spec.completions != nil, spec.completions != spec.parallelism {
                 errors.append(.invalid(place, value, "can only be modified in tandem with spec.parallelism"))

@@ -6,7 +6,7 @@ enum PodFailurePolicyRules {
     private static let rulesMax = 20
     private static let exitCodesMax = 255
     private static let patternsMax = 20
-    private static let actions = ["Count", "FailIndex", "FailJob", "Ignore"]
+    private static let actions: [BatchV1.PodFailurePolicyAction] = [.count, .failIndex, .failJob, .ignore]
 
     static func errors(_ spec: BatchV1.JobSpec, _ path: FieldPath) -> [FieldError] {
         guard let policy = spec.podFailurePolicy else { return [] }
@@ -26,7 +26,7 @@ enum PodFailurePolicyRules {
         at path: FieldPath
     ) -> [FieldError] {
         var errors = Self.wordErrors(in: rule.action, words: Self.actions, at: path.child("action"))
-        if rule.action == "FailIndex", spec.backoffLimitPerIndex == nil {
+        if rule.action == .failIndex, spec.backoffLimitPerIndex == nil {
             let detail = "requires the backoffLimitPerIndex to be set"
             errors.append(.invalid(path.child("action"), rule.action, detail))
         }
@@ -49,7 +49,7 @@ enum PodFailurePolicyRules {
         containers: TextSet,
         _ path: FieldPath
     ) -> [FieldError] {
-        var errors = Self.wordErrors(in: codes.operator, words: ["In", "NotIn"], at: path.child("operator"))
+        var errors = Self.wordErrors(in: codes.operator, words: [.in, .notIn], at: path.child("operator"))
         if let name = codes.containerName, !containers.contains(name) {
             let detail = "must be one of the container or initContainer names in the pod template"
             errors.append(.invalid(path.child("containerName"), name, detail))
@@ -60,7 +60,7 @@ enum PodFailurePolicyRules {
         errors += Check.count(codes.values, max: Self.exitCodesMax, place)
         var seen: Set<Int32> = []
         for (index, code) in codes.values.enumerated() {
-            if code == 0, codes.operator == "In" {
+            if code == 0, codes.operator == .in {
                 errors.append(.invalid(place.index(index), .integer(code), "must not be 0 for the In operator"))
             }
             if !seen.insert(code).inserted { errors.append(.duplicate(place.index(index), .integer(code))) }
@@ -76,17 +76,17 @@ enum PodFailurePolicyRules {
         Check.count(patterns, max: Self.patternsMax, path)
             + patterns.enumerated().flatMap { index, pattern in
                 let place = path.index(index)
-                return Check.name(pattern.type, at: place.child("type"), rule: NameRules.qualifiedName)
+                return Check.name(pattern.type.rawValue, at: place.child("type"), rule: NameRules.qualifiedName)
                     + Self.wordErrors(
                         in: pattern.status,
-                        words: ["False", "True", "Unknown"],
+                        words: [.false, .true, .unknown],
                         at: place.child("status")
                     )
             }
     }
 
-    private static func wordErrors(in word: String, words: [String], at path: FieldPath) -> [FieldError] {
+    private static func wordErrors<Word: OpenEnum>(in word: Word, words: [Word], at path: FieldPath) -> [FieldError] {
         guard word.isEmpty else { return Check.oneOf(word, supported: words, at: path) }
-        return [.required(path, "valid values: [\(words.map(GoSyntax.quoted).joined(separator: " "))]")]
+        return [.required(path, "valid values: [\(words.map { GoSyntax.quoted($0.rawValue) }.joined(separator: " "))]")]
     }
 }

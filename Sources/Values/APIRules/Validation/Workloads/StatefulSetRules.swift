@@ -26,7 +26,7 @@ enum StatefulSetRules {
         let management = path.child("podManagementPolicy")
         if spec.podManagementPolicy.isEmpty {
             errors.append(.required(management))
-        } else if !["OrderedReady", "Parallel"].contains(spec.podManagementPolicy) {
+        } else if ![.orderedReady, .parallel].contains(spec.podManagementPolicy) {
             errors.append(
                 .invalid(management, spec.podManagementPolicy, "must be 'OrderedReady' or 'Parallel'")
             )
@@ -35,7 +35,7 @@ enum StatefulSetRules {
         let retention = spec.persistentVolumeClaimRetentionPolicy
         for (field, policy) in [("whenDeleted", retention?.whenDeleted), ("whenScaled", retention?.whenScaled)] {
             let place = path.child("persistentVolumeClaimRetentionPolicy").child(field)
-            errors += Check.oneOf(ifSet: policy, ["Retain", "Delete"], place)
+            errors += Check.oneOf(ifSet: policy, [.retain, .delete], place)
         }
         errors += Check.nonNegative(spec.replicas, path.child("replicas"))
         errors += Check.nonNegative(spec.minReadySeconds, path.child("minReadySeconds"))
@@ -52,19 +52,19 @@ enum StatefulSetRules {
 
     private static func errors(_ strategy: AppsV1.StatefulSetUpdateStrategy, _ path: FieldPath) -> [FieldError] {
         switch strategy.type {
-        case "": return [.required(path)]
-        case "OnDelete":
+        case .unset: return [.required(path)]
+        case .onDelete:
             let detail = "only allowed for updateStrategy 'RollingUpdate'"
             let value = BadValue.raw("apps.RollingUpdateStatefulSetStrategy{}")
             return strategy.rollingUpdate == nil ? [] : [.invalid(path.child("rollingUpdate"), value, detail)]
-        case "RollingUpdate":
+        case .rollingUpdate:
             let errors = Check.nonNegative(strategy.rollingUpdate?.partition, path.child("rollingUpdate.partition"))
             guard let most = strategy.rollingUpdate?.maxUnavailable else { return errors }
             let place = path.child("rollingUpdate.maxUnavailable")
             let zero: [FieldError] = WorkloadRules.isZero(most) ? [.invalid(place, BadValue(most), "cannot be 0")] : []
             return errors + Check.countOrPercent(most, place) + zero + Check.notMoreThanAll(most, place)
         default:
-            return [.invalid(path, .string(strategy.type), "must be 'RollingUpdate' or 'OnDelete'")]
+            return [.invalid(path, strategy.type, "must be 'RollingUpdate' or 'OnDelete'")]
         }
     }
 }

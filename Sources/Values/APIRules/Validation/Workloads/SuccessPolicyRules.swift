@@ -8,7 +8,7 @@ enum SuccessPolicyRules {
 
     static func errors(_ spec: BatchV1.JobSpec, _ path: FieldPath) -> [FieldError] {
         guard let policy = spec.successPolicy else { return [] }
-        guard spec.completionMode == "Indexed" else {
+        guard spec.completionMode == .indexed else {
             return [.invalid(path, .raw("batch.SuccessPolicy{}"), "requires indexed completion mode")]
         }
         let place = path.child("rules")

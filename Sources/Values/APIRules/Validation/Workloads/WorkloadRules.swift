@@ -65,16 +65,16 @@ enum WorkloadRules {
     private static func errors(_ strategy: AppsV1.DeploymentStrategy, _ path: FieldPath) -> [FieldError] {
         let place = path.child("rollingUpdate")
         switch strategy.type {
-        case "Recreate":
+        case .recreate:
             let detail = "may not be specified when strategy `type` is 'Recreate'"
             return strategy.rollingUpdate == nil ? [] : [.forbidden(place, detail)]
-        case "RollingUpdate":
+        case .rollingUpdate:
             guard let rolling = strategy.rollingUpdate else {
                 return [.required(place, "this should be defaulted and never be nil")]
             }
             return Self.rollingErrors(maxUnavailable: rolling.maxUnavailable, maxSurge: rolling.maxSurge, at: place)
         default:
-            return Check.oneOf(strategy.type, supported: ["Recreate", "RollingUpdate"], at: path.child("type"))
+            return Check.oneOf(strategy.type, supported: [.recreate, .rollingUpdate], at: path.child("type"))
         }
     }
 
@@ -131,9 +131,9 @@ enum WorkloadRules {
         var errors = Self.mismatchErrors(of: template, selector: selector, path)
         // A StatefulSet's pods also get volumes from its claim templates, so they are validated on creation.
         errors += kind == "StatefulSet" ? PodRules.metadataErrors(template, path) : PodRules.errors(template, path)
-        if template.spec.restartPolicy != "Always" {
+        if template.spec.restartPolicy != .always {
             let place = path.child("spec").child("restartPolicy")
-            errors.append(.notSupported(place, template.spec.restartPolicy, ["Always"]))
+            errors.append(.notSupported(place, template.spec.restartPolicy, [.always]))
         }
         if template.spec.activeDeadlineSeconds != nil {
             let place = path.child("spec").child("activeDeadlineSeconds")

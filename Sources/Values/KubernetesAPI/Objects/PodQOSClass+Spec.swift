@@ -1,13 +1,8 @@
 internal import Wire
 
-/// A pod's QoS class, which decides the pods to go first when the node runs out of resources.
-package enum QualityOfService: String, Hashable, Sendable, CaseIterable {
-    case guaranteed = "Guaranteed"
-    case burstable = "Burstable"
-    case bestEffort = "BestEffort"
-
+extension CoreV1.PodQOSClass {
     /// The class that follows from a pod's requests and limits of CPU and memory.
-    package static func of(_ spec: CoreV1.PodSpec) -> QualityOfService {
+    package static func of(_ spec: CoreV1.PodSpec) -> Self {
         let resources = ["cpu", "memory"]
         var isAnythingAsked = false
         var isGuaranteed = true
