@@ -35,7 +35,7 @@ package struct IngressController: Sendable {
         head.onChange { _, _ in loop.noteChange() }
         loop.watch(NetworkingV1.Ingress.self, in: informers) { _, _ in }
         loop.watch(APIExtensionsV1.CustomResourceDefinition.self, in: informers) { definition, kept in
-            guard definition.spec.group == GatewayKind.group, definition.isTrue("Established") else { return }
+            guard definition.spec.group == GatewayKind.group, definition.isTrue(.established) else { return }
             kept.spec.versions = definition.spec.versions.filter(\.served).map { version in
                 APIExtensionsV1.CustomResourceDefinitionVersion { $0.name = version.name }
             }
