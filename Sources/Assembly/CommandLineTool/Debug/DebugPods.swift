@@ -6,7 +6,6 @@ internal import Wire
 
 /// Builds the containers and pods with which a pod or a node is debugged.
 struct DebugPods {
-
     var options: DebugOptions
     var profile: DebugProfile
     var command: [String]

@@ -3,7 +3,6 @@ internal import Wire
 
 /// Validation of CustomResourceDefinitions.
 enum DefinitionRules {
-
     static func register(_ table: inout ValidationRules.Registration) {
         table.always(APIExtensionsV1.CustomResourceDefinition.self) { definition in
             let spec = definition.spec
