@@ -93,7 +93,7 @@ final class BenchCluster {
         let nodes: ObjectList<CoreV1.Node>? = try? await client.list()
         await client.shutdown()
         return nodes?.items.contains { node in
-            node.status.conditions.contains { $0.type == "Ready" && $0.status == "True" }
+            node.status.conditions.contains { $0.type == .ready && $0.status == .true }
         } ?? false
     }
 

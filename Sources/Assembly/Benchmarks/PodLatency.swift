@@ -68,10 +68,10 @@ struct PodLatency {
     /// The pod that an event shows running.
     private static func running(_ event: WatchEvent<CoreV1.Pod>) throws -> CoreV1.Pod? {
         guard case .modified(let pod) = event else { return nil }
-        if pod.status.phase == "Failed" {
+        if pod.status.phase == .failed {
             throw BenchError(message: "pod \(pod.metadata.name) failed: \(pod.status.reason): \(pod.status.message)")
         }
-        return pod.status.phase == "Running" ? pod : nil
+        return pod.status.phase == .running ? pod : nil
     }
 
     private func remove(_ pod: CoreV1.Pod) async throws {
@@ -107,7 +107,7 @@ struct PodLatency {
                 CoreV1.Container {
                     $0.name = "c"
                     $0.image = image
-                    $0.imagePullPolicy = "IfNotPresent"
+                    $0.imagePullPolicy = .ifNotPresent
                 }
             ]
         }

@@ -42,7 +42,7 @@ struct ClusterObserver {
         for pod in pods.items {
             view.pods["\(pod.metadata.namespace)/\(pod.metadata.name)"] = ClusterView.Pod(
                 uid: pod.metadata.uid,
-                isReady: pod.status.conditions.contains { $0.type == "Ready" && $0.status == "True" },
+                isReady: pod.status.conditions.contains { $0.type == .ready && $0.status == .true },
                 restarts: pod.status.containerStatuses.reduce(0) { $0 + $1.restartCount },
                 isEnding: pod.metadata.deletionTimestamp != nil
             )

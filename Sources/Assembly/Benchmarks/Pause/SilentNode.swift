@@ -13,7 +13,7 @@ struct SilentNode {
         for node in nodes.items {
             try await self.write(CoreV1.Node.self, namespace: nil, name: node.metadata.name) { node in
                 for index in node.status.conditions.indices {
-                    node.status.conditions[index].status = "Unknown"
+                    node.status.conditions[index].status = .unknown
                     node.status.conditions[index].reason = "NodeStatusUnknown"
                     node.status.conditions[index].message = "Kubelet stopped posting node status."
                 }
@@ -22,8 +22,8 @@ struct SilentNode {
         let pods: ObjectList<CoreV1.Pod> = try await self.client.list()
         for pod in pods.items {
             try await self.write(CoreV1.Pod.self, namespace: pod.metadata.namespace, name: pod.metadata.name) { pod in
-                for index in pod.status.conditions.indices where pod.status.conditions[index].type == "Ready" {
-                    pod.status.conditions[index].status = "False"
+                for index in pod.status.conditions.indices where pod.status.conditions[index].type == .ready {
+                    pod.status.conditions[index].status = .false
                 }
             }
         }

@@ -78,9 +78,9 @@ struct ScaleBenchCommand: AsyncParsableCommand {
             let pods = try await client.list(CoreV1.Pod.self, pending).items
             try await APILoad.spread(over: HollowCluster.writers, count: pods.count) { number, _ in
                 var pod = pods[number]
-                pod.status.phase = "Running"
-                pod.status.conditions += ["Initialized", "ContainersReady", "Ready"].map { type in
-                    CoreV1.PodCondition { ($0.type, $0.status) = (type, "True") }
+                pod.status.phase = .running
+                pod.status.conditions += [.initialized, .containersReady, .ready].map { type in
+                    CoreV1.PodCondition { ($0.type, $0.status) = (type, .true) }
                 }
                 // One that has changed meanwhile is in the next list.
                 _ = try? await client.updateStatus(pod)

@@ -128,7 +128,7 @@ struct SoakBench {
                 case .modified(let pod):
                     version = pod.metadata.resourceVersion
                     let name = pod.metadata.name
-                    guard pod.status.phase == "Running", running.insert(name).inserted else { continue }
+                    guard pod.status.phase == .running, running.insert(name).inserted else { continue }
                     pods.started(name)
                     Task {
                         do {

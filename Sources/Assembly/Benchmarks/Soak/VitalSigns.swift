@@ -42,7 +42,7 @@ final class VitalSigns: Sendable {
         let deadline = ContinuousClock.now + .seconds(60)
         while true {
             let pod: CoreV1.Pod = try await self.client.get(namespace: Self.podNamespace, name: Self.podName)
-            if pod.status.conditions.contains(where: { $0.type == "Ready" && $0.status == "True" }) { break }
+            if pod.status.conditions.contains(where: { $0.type == .ready && $0.status == .true }) { break }
             guard ContinuousClock.now < deadline else { throw BenchError(message: "the probed pod is not ready") }
             try await Task.sleep(for: .milliseconds(100))
         }
