@@ -126,7 +126,7 @@ struct SoakBench {
             case .replace: throw BenchError(message: "the watch of the pods has lost events")
             case .upsert(let pod):
                 let name = pod.metadata.name
-                guard pod.status.phase == "Running", running.insert(name).inserted else { break }
+                guard pod.status.phase == .running, running.insert(name).inserted else { break }
                 pods.started(name)
                 Task {
                     do {
