@@ -5,9 +5,9 @@ SHELL := /bin/bash
 export PATH := /opt/swift/usr/bin:/usr/local/sbin:/usr/sbin:/sbin:$(PATH)
 
 # What building and running take, and what the tests and benchmarks try Martlet against.
-RUN_PACKAGES := runc containernetworking-plugins nftables iptables iproute2 haproxy busybox-static ca-certificates tzdata
+RUN_PACKAGES := runc containernetworking-plugins nftables iptables iproute2 haproxy ca-certificates tzdata
 PACKAGES := libnghttp2-dev libprotobuf-c-dev protobuf-c-compiler protobuf-compiler libprotobuf-dev liblmdb-dev libarchive-dev libcrypt-dev zlib1g-dev \
-    libyaml-dev libtomlplusplus-dev libjemalloc2 pkg-config python3 crun $(RUN_PACKAGES)
+    libyaml-dev libtomlplusplus-dev libjemalloc2 pkg-config python3 crun busybox-static $(RUN_PACKAGES)
 PEERS := conntrack etcd-client etcd-server containerd skopeo docker-registry curl jq procps python3-websockets wrk wireguard-go wireguard-tools apparmor \
     openssl python3-venv shellcheck
 # Clients that Debian does not have in the versions that tests need (Tests/Testing/TestTools.swift).
@@ -43,7 +43,7 @@ release_is_current = [ -x .build/release/martlet ] && [ -e $(RELEASE_STAMP) ] &&
 # Either build can end a cluster.
 BUILT_PROGRAM = $(firstword $(wildcard .build/release/martlet .build/debug/martlet) martlet)
 
-.PHONY: help deps peers test-deps build release release-bench package install docs hot-symbols test-build test test-unit test-long lint format generate bench bench-store bench-api bench-scheduler bench-scale bench-node bench-cluster bench-network soak pause simulate fuzz up stop reset
+.PHONY: help deps peers test-deps build release release-bench package install docs hot-symbols test-build test test-unit test-long test-vm lint format generate bench bench-store bench-api bench-scheduler bench-scale bench-node bench-cluster bench-network soak pause simulate fuzz up stop reset
 
 help: ## Print this list.
 	@sed -n 's/^\([a-z-]*\):.*## /make \1\t/p' $(MAKEFILE_LIST)
@@ -145,6 +145,10 @@ test-unit: peers test-build ## Build and run the quick tests, without root.
 
 test-long: test-deps lint test-build ## Like make test, with the tests and seeds that take minutes: run it before a release.
 	$(SUDO) Tests/run.sh --long
+
+test-vm: $(if $(DEB),,package) ## Try the package, or the file DEB, on two virtual Debian machines with systemd.
+	$(call install,qemu-system-x86 qemu-utils debootstrap openssh-client e2fsprogs)
+	$(SUDO) env ACCELERATOR=$(ACCELERATOR) Tests/Machines/run.sh $(or $(DEB),.build/package/martlet_*.deb)
 
 # The tests make it again elsewhere (GENERATED=...) with the plugin that is built (PLUGIN=...) and compare.
 GENERATED ?= Generated

@@ -20,6 +20,9 @@ trailer="martlet-shim $(sha256sum < "$work/shim" | cut -c1-64) $(stat -c %s "$wo
 chmod 755 "$usr/bin/martlet"
 ln -s martlet "$usr/bin/mctl"
 cp "$here/martlet.service" "$usr/lib/systemd/system"
+# Of the files that match a link, the first by name counts.
+install -D -m 644 "$here/martlet.network" "$usr/lib/systemd/network/00-martlet.network"
+install -D -m 644 "$here/network-manager.conf" "$usr/lib/NetworkManager/conf.d/martlet.conf"
 
 for name in martlet mctl; do
     "$usr/bin/$name" --experimental-dump-help | jq -rf "$here/manual.jq" | gzip -9n > "$usr/share/man/man1/$name.1.gz"
@@ -55,6 +58,7 @@ Section: admin
 Priority: optional
 Installed-Size: $(du -sk "$usr" | cut -f 1)
 Depends: $libraries$(printf ', %s' "$@")
+Suggests: busybox-static, wireguard-tools
 Description: Kubernetes in one binary
  The control plane, the node and a command line client.
 END

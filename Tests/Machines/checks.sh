@@ -1,0 +1,250 @@
+#!/bin/bash
+# The checks that run.sh runs inside a machine. Usage: checks.sh FUNCTION [ARGUMENT...]
+# shellcheck disable=SC2317 # The last line calls the functions.
+set -euo pipefail
+export DEBIAN_FRONTEND=noninteractive KUBECONFIG=/etc/martlet/admin.kubeconfig
+
+# The deadline is for an emulated processor on a busy host. `set -e` does not hold in a condition: join its parts by &&.
+eventually() {
+    local end=$((SECONDS + 240))
+    until "$@"; do
+        [ $SECONDS -lt $end ] || { echo "gave up on: $*"; return 1; }
+        sleep 1
+    done
+}
+not() { ! "$@"; }
+prints() {
+    local output
+    output=$("${@:2}") || true
+    [ "$output" = "$1" ] || { echo "expected '$1', got '$output'"; return 1; }
+}
+field() { mctl get "$1" -o "jsonpath={$2}"; }
+in_pod() { timeout 60 mctl exec "$1" -- /bin/busybox "${@:2}"; }
+fetch() { in_pod client timeout 10 wget -qO- "$1"; }
+apt_get() { apt-get -y -q --no-install-recommends "$@"; }
+server_processes() { pgrep -f 'httpd -f -p 8080'; }
+is_ready() { prints True field "$1" '.status.conditions[?(@.type=="Ready")].status'; }
+
+serves() {
+    eventually prints hello fetch http://server
+    eventually prints hello curl -sm 10 http://one:30081
+    eventually prints hello curl -sm 10 http://one
+}
+
+# Runs a command that must neither restart a pod nor cut it off for good.
+survives() {
+    local before
+    before=$(server_processes)
+    "$@"
+    serves
+    prints "$before" server_processes
+}
+
+# The package
+
+is_a_usual_debian() {
+    prints cgroup2fs stat -fc %T /sys/fs/cgroup
+    prints Y cat /sys/module/apparmor/parameters/enabled
+    prints running systemctl is-system-running
+}
+
+installs() {
+    apt_get install ./martlet.deb
+    prints inactive systemctl is-active martlet
+}
+
+keeps_busybox() { prints 'install ok installed' dpkg-query -Wf "\${Status}" busybox; }
+
+leaves_no_haproxy_running() {
+    not pgrep haproxy
+    prints disabled systemctl is-enabled haproxy
+}
+
+leaves_a_configured_haproxy_running() {
+    printf 'listen own\n\tbind 127.0.0.1:8000\n\thttp-request return status 200\n' >> /etc/haproxy/haproxy.cfg
+    systemctl enable --now haproxy
+    installs
+    prints enabled systemctl is-enabled haproxy
+    curl -fsm 10 http://127.0.0.1:8000
+}
+
+upgrades() {
+    local before
+    before=$(systemctl show -P MainPID martlet)
+    survives apt_get install ./upgrade.deb
+    systemctl is-active martlet
+    [ "$(systemctl show -P MainPID martlet)" != "$before" ]
+}
+
+reinstalls() { survives apt_get install --reinstall ./upgrade.deb; }
+
+purges() {
+    apt_get purge martlet
+    not pgrep -a 'martlet|containerd-shim|haproxy|busybox'
+    not grep martlet /proc/mounts
+    not grep martlet <<< "$(ip -br link; nft list tables)"
+    prints volumes ls -A /var/lib/martlet
+    prints kept cat /var/lib/martlet/volumes/*/data/note
+    [ ! -e /etc/martlet ]
+}
+
+unloads_the_profile() { not grep martlet /sys/kernel/security/apparmor/profiles; }
+
+# One node
+
+starts() {
+    systemctl enable --now martlet
+    eventually is_ready node/one
+}
+
+runs_the_sample() {
+    apt_get install busybox-static
+    martlet up --detach --sample
+    mctl delete deployment/hello service/hello
+}
+
+runs_the_workload() {
+    mctl apply -f workload.yaml
+    serves
+    in_pod server sh -c 'echo kept > /data/note; busybox sync'
+}
+
+applies_limits() {
+    prints $((64 << 20)) in_pod server cat /sys/fs/cgroup/memory.max
+    prints '25000 100000' in_pod server cat /sys/fs/cgroup/cpu.max
+}
+
+names_the_oom_kill() {
+    mctl apply -f - << 'END'
+apiVersion: v1
+kind: Pod
+metadata: {name: oom}
+spec:
+  restartPolicy: Never
+  containers:
+  - name: oom
+    image: martlet.local/hello:1
+    command: [busybox, dd, if=/dev/zero, of=/dev/null, bs=100M, count=1]
+    resources: {limits: {memory: 24Mi}}
+END
+    eventually prints OOMKilled field pod/oom '.status.containerStatuses[0].state.terminated.reason'
+    mctl delete pod/oom
+}
+
+confines_by_apparmor() { prints 'martlet-default (enforce)' in_pod server cat /proc/1/attr/current; }
+
+enforces_the_quota() {
+    in_pod server dd if=/dev/zero of=/data/large bs=1M count=5
+    not in_pod server dd if=/dev/zero of=/data/large bs=1M count=20
+    in_pod server rm /data/large
+}
+
+enforces_a_policy() {
+    mctl apply -f - << 'END'
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata: {name: server}
+spec:
+  podSelector: {matchLabels: {app: server}}
+  ingress: [{from: [{podSelector: {matchLabels: {trusted: "yes"}}}]}]
+END
+    eventually not fetch http://server
+    mctl label pod/client trusted=yes
+    eventually prints hello fetch http://server
+    mctl delete networkpolicy/server
+}
+
+# The stub at 127.0.0.53 would be out of reach in a pod.
+uses_the_servers_of_resolved() {
+    grep 127.0.0.53 /etc/resolv.conf
+    mctl apply -f - << 'END'
+apiVersion: v1
+kind: Pod
+metadata: {name: resolver}
+spec:
+  restartPolicy: Never
+  dnsPolicy: Default
+  containers: [{name: resolver, image: "martlet.local/hello:1", command: [busybox, grep, nameserver, /etc/resolv.conf]}]
+END
+    eventually prints 'nameserver 192.168.77.254' mctl logs resolver
+    mctl delete pod/resolver
+}
+
+survives_daemon_reload() {
+    survives systemctl daemon-reload
+    applies_limits
+}
+
+survives_restart_of() { survives systemctl restart "$1"; }
+
+networkd_has() { [[ $(networkctl list --no-legend "$1") = *" $2"* ]]; }
+
+is_left_alone_by_networkd() {
+    printf '[Match]\nName=!lo\n[Network]\nDHCP=yes\n' > /run/systemd/network/90-all.network
+    # This link shows when the file has taken effect.
+    ip link add witness type dummy
+    survives systemctl restart systemd-networkd
+    eventually networkd_has witness configuring
+    for link in martlet $(ls /sys/class/net/martlet/brif); do networkd_has "$link" unmanaged; done
+    ip link delete witness
+    rm /run/systemd/network/90-all.network
+}
+
+is_left_alone_by_network_manager() {
+    mkdir -p /etc/NetworkManager/conf.d
+    printf '[keyfile]\nunmanaged-devices=driver:virtio_net\n' > /etc/NetworkManager/conf.d/uplinks.conf
+    apt_get install network-manager
+    nm-online --wait-for-startup --quiet --timeout 240
+    for link in martlet mtunnel; do prints '10 (unmanaged)' nmcli -g GENERAL.STATE device show $link; done
+}
+
+comes_back() {
+    serves
+    prints kept in_pod server cat /data/note
+    applies_limits
+    confines_by_apparmor
+}
+
+# Two nodes
+
+founds_a_cluster() {
+    martlet init --network-encryption
+    martlet up --detach --sample
+}
+
+# The sample's image is only on the node that ran it.
+imports_an_image() {
+    local layer
+    dpkg-deb --extract /var/cache/apt/archives/busybox-static_*.deb root
+    tar -C root -cf layer.tar bin
+    layer=sha256:$(sha256sum < layer.tar | cut -c 1-64)
+    echo '{"architecture":"amd64","os":"linux","rootfs":{"type":"layers","diff_ids":["'"$layer"'"]}}' > config.json
+    echo '[{"Config":"config.json","RepoTags":["martlet.local/client:1"],"Layers":["layer.tar"]}]' > manifest.json
+    tar -cf image.tar manifest.json config.json layer.tar
+    martlet image import image.tar
+}
+
+encrypts_between_nodes() {
+    eventually is_ready node/two
+    mctl cordon one
+    mctl apply -f - << 'END'
+apiVersion: v1
+kind: Pod
+metadata: {name: client}
+spec:
+  containers: [{name: client, image: "martlet.local/client:1", command: [/bin/busybox, sleep, "99999"]}]
+END
+    # The sample's pods are all on the first node, and only the tunnel leads there.
+    eventually fetch http://hello
+    prints two field pod/client .spec.nodeName
+    ip route get "$(field pod/client .status.podIP)" | grep 'dev mtunnel'
+    wg show mtunnel transfer | awk '$2 > 0 && $3 > 0 { used = 1 } END { exit !used }'
+}
+
+describe_machine() {
+    timeout 30 mctl get nodes,pods -o wide || true
+    journalctl --unit martlet --lines 40 --no-pager
+}
+
+set -x
+"$@"

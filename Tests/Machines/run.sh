@@ -1,0 +1,88 @@
+#!/bin/bash
+# Tries a package on virtual Debian machines: `make test-vm`. Logs are left in .build/machines/test.
+# Usage: run.sh PACKAGE.deb
+# shellcheck disable=SC2317 # `check` calls the functions that it is given.
+set -euo pipefail
+here=$(dirname "$(realpath "$0")") package=$1
+build=$(realpath -m "$here/../../.build/machines")
+export BASE_IMAGE=$build/base MACHINES=$build/test
+passed=0 failed=0
+
+machine() { "$here/machine.sh" "$@"; }
+on() { timeout 900 "$here/machine.sh" ssh "$1" bash checks.sh "${@:2}"; }
+
+# Usage: check DESCRIPTION COMMAND...
+check() {
+    local began=$SECONDS log=$MACHINES/$((passed + failed + 1)).log
+    if "${@:2}" > "$log" 2>&1 < /dev/null; then
+        passed=$((passed + 1))
+        echo "ok      $1 ($((SECONDS - began)) s)"
+        return
+    fi
+    failed=$((failed + 1))
+    echo "FAILED  $1 ($((SECONDS - began)) s): $log"
+    tail -n 8 "$log" | sed 's/^/        /'
+    on one describe_machine >> "$log" 2>&1 < /dev/null || true
+}
+
+# A check without which the later ones would only wait for their deadlines.
+require() {
+    local before=$failed
+    check "$@"
+    [ $failed = $before ] || finish
+}
+
+finish() {
+    echo "$passed passed, $failed failed"
+    exit $((failed > 0))
+}
+
+boots() {
+    machine start "$1" && machine copy "$1" "$here"/{checks.sh,workload.yaml} "$MACHINES"/*.deb &&
+        on "$1" is_a_usual_debian
+}
+reboots() { machine reboot one && on one comes_back; }
+loses_power() { machine power-cut one && machine start one && on one comes_back; }
+joins() { machine ssh two "$(machine ssh one martlet token create --print-join-command)" && on two imports_an_image; }
+
+machine stop one two
+"$here/base-image.sh" "$package" "$BASE_IMAGE"
+rm -rf "$MACHINES"
+mkdir -p "$MACHINES"
+trap 'machine stop one two; rm -rf "$MACHINES"/{*.deb,upgrade}' EXIT
+cp "$package" "$MACHINES/martlet.deb"
+dpkg-deb --raw-extract "$package" "$MACHINES/upgrade"
+sed -i 's/^Version: .*/&.1/' "$MACHINES/upgrade/DEBIAN/control"
+dpkg-deb -Zzstd -z1 --build "$MACHINES/upgrade" "$MACHINES/upgrade.deb" > /dev/null
+
+require "Debian boots with systemd, cgroup v2 and AppArmor" boots one
+require "the package installs, and starts nothing" on one installs
+check "Debian's busybox stays" on one keeps_busybox
+check "Debian's HAProxy does not run" on one leaves_no_haproxy_running
+require "the unit starts a node" on one starts
+require "the sample answers" on one runs_the_sample
+require "a pod with a claim answers by Service name, NodePort and Ingress" on one runs_the_workload
+check "limits reach the cgroup" on one applies_limits
+check "a container over its limit is OOMKilled" on one names_the_oom_kill
+check "AppArmor confines containers" on one confines_by_apparmor
+check "a claim's size is enforced" on one enforces_the_quota
+check "a NetworkPolicy is enforced" on one enforces_a_policy
+check "pods get the name servers behind systemd-resolved" on one uses_the_servers_of_resolved
+check "pods and limits survive daemon-reload" on one survives_daemon_reload
+for unit in martlet nftables; do check "pods survive a restart of $unit" on one survives_restart_of $unit; done
+check "systemd-networkd restarts, and leaves Martlet's links alone" on one is_left_alone_by_networkd
+check "pods survive an upgrade" on one upgrades
+check "pods survive reinstalling" on one reinstalls
+require "pods and data are back after a reboot" reboots
+require "pods and data are back after a power cut" loses_power
+check "apt purge leaves only the volumes" on one purges
+check "apt purge unloads the AppArmor profile" on one unloads_the_profile
+
+require "a HAProxy that is in use outlives the installation" on one leaves_a_configured_haproxy_running
+require "init makes a cluster with WireGuard" on one founds_a_cluster
+require "a second machine boots" boots two
+require "the package installs there" on two installs
+require "it joins" joins
+check "its pod reaches a Service on the first through WireGuard" on one encrypts_between_nodes
+check "NetworkManager leaves Martlet's links alone" on two is_left_alone_by_network_manager
+finish
