@@ -18,12 +18,12 @@ prints() {
     output=$("${@:2}") || true
     [ "$output" = "$1" ] || { echo "expected '$1', got '$output'"; return 1; }
 }
-field() { mctl get "$1" -o "jsonpath={$2}"; }
+field() { mctl get "$1" -o json | jq -r "$2"; }
 in_pod() { timeout 60 mctl exec "$1" -- /bin/busybox "${@:2}"; }
 fetch() { in_pod client timeout 10 wget -qO- "$1"; }
 apt_get() { apt-get -y -q --no-install-recommends "$@"; }
 server_processes() { pgrep -f 'httpd -f -p 8080'; }
-is_ready() { prints True field "$1" '.status.conditions[?(@.type=="Ready")].status'; }
+is_ready() { prints True field "$1" '.status.conditions[] | select(.type == "Ready").status'; }
 
 serves() {
     eventually prints hello fetch http://server
