@@ -244,6 +244,7 @@ END
 describe_machine() {
     timeout 30 mctl get nodes,pods -o wide || true
     journalctl --unit martlet --lines 40 --no-pager
+    tail -n 40 /run/martlet/martlet.log
 }
 
 set -x
