@@ -58,6 +58,14 @@ package struct SampleImage {
         return try Self.makeLayout(in: directory, name, words, layer: try Files.read(layer, upTo: 128 << 20))
     }
 
+    /// Returns the bytes of a busybox. Throws if it needs shared libraries, which the image does not have.
+    static func staticProgram(at path: String) throws -> [UInt8] {
+        let bytes = try Files.read(path, upTo: 64 << 20)
+        // A dynamically linked program has the path of its loader right after its headers.
+        guard bytes.prefix(4096).firstRange(of: Array("/ld-".utf8)) != nil else { return bytes }
+        throw BootstrapError(.file, "\(path) is linked dynamically: install a static one (Debian: busybox-static)")
+    }
+
     private static func makeRoot(in directory: String) throws -> String {
         let root = "\(directory)/root"
         for name in ["bin", "etc", "tmp", "www", "proc", "sys", "dev"] {
@@ -67,7 +75,7 @@ package struct SampleImage {
         guard let busybox = candidates.first(where: Files.exists) else {
             throw BootstrapError(.file, "busybox is not installed (Debian: busybox-static)")
         }
-        let bytes = try Files.read(busybox, upTo: 64 << 20)
+        let bytes = try Self.staticProgram(at: busybox)
         try Files.write(bytes, to: "\(root)/bin/busybox", mode: 0o755)
         for tool in Self.tools {
             // A script in place of a link: each tool is this one program by another name.

@@ -1,0 +1,12 @@
+import Testing
+
+@testable import Cluster
+
+/// The program from which the sample's image is made.
+struct SampleImageTests {
+    @Test func aProgramThatNeedsSharedLibrariesIsRefused() throws {
+        #expect(try !SampleImage.staticProgram(at: "/bin/busybox").isEmpty)
+        let error = #expect(throws: BootstrapError.self) { try SampleImage.staticProgram(at: "/bin/ls") }
+        #expect(error?.message.hasSuffix("(Debian: busybox-static)") == true)
+    }
+}
