@@ -234,8 +234,11 @@ up: deps ## Start a cluster on this machine, with a sample Deployment and Servic
 	    echo "Try: kubectl get pods (or .build/debug/mctl get pods). make reset removes the cluster."; \
 	    echo "This is the quick, unoptimized build. For real use, run make install, or make package for other machines."; fi
 
+# Those of UP_FLAGS that say which cluster is meant.
+LOCATION = $(shell grep -oE -- '--(data-dir|state-dir|kubeconfig)[ =]+[^ ]+' <<< '$(UP_FLAGS)' || true)
+
 stop: ## End the cluster's processes; its pods go on, and the next make up takes them over.
-	$(SUDO) $(BUILT_PROGRAM) stop $(UP_FLAGS)
+	$(SUDO) $(BUILT_PROGRAM) stop $(LOCATION)
 
 reset: ## Remove the cluster; at a terminal it asks first. Volumes that hold data stay unless you confirm their deletion.
-	$(SUDO) $(BUILT_PROGRAM) reset $(UP_FLAGS)
+	$(SUDO) $(BUILT_PROGRAM) reset $(LOCATION)

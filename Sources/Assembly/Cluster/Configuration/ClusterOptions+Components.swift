@@ -108,6 +108,12 @@ extension ClusterOptions {
             let remedy = "set kubelet.reservedSystemCPUs, or cpu in kubelet.systemReserved"
             throw BootstrapError(.badOption, "--cpu-manager-policy static needs reserved CPUs: \(remedy)")
         }
+        if let cpus = kubelet.reservedCPUs,
+            let online = Files.line("/sys/devices/system/cpu/online").flatMap({ CPUSet($0) }),
+            !cpus.isSubset(of: online)
+        {
+            throw BootstrapError(.badOption, "--reserved-cpus \(cpus): this machine has only the CPUs \(online)")
+        }
         let memory = Int64(sysconf(Int32(_SC_PHYS_PAGES))) * Int64(sysconf(Int32(_SC_PAGESIZE)))
         for (resource, capacity) in [("cpu", Int64(sysconf(Int32(_SC_NPROCESSORS_ONLN)))), ("memory", memory)] {
             guard let reserved = kubelet.reserved[resource], reserved > Quantity(capacity) else { continue }
@@ -124,7 +130,7 @@ extension ClusterOptions {
         var place = path
         while !Files.exists(place), place != "/" { place = Files.parent(place) }
         let isDirectory = access(place + "/.", F_OK) == 0
-        guard isDirectory == (place == path) || access(place, W_OK) != 0 else { return }
+        guard isDirectory == (place == path) || geteuid() == 0 && access(place, W_OK) != 0 else { return }
         throw BootstrapError(.badOption, "--audit-log-path \(path): no file can be written there")
     }
 

@@ -24,7 +24,7 @@ extension ClusterOptions {
         self.localNodes = try local.shape(families: self.families)
         try node.network.apply(to: &self)
         self.addOns = try node.addOns.addOns(in: self)
-        self.proxyPorts = node.proxy.ports(in: self)
+        self.proxyPorts = try node.proxy.ports(in: self)
         try node.store.apply(to: &self)
         try node.runtime.apply(to: &self)
         self.marks = try node.marks.marks(isWorker: self.isWorker)

@@ -205,6 +205,8 @@ package struct KubeadmConfiguration: Equatable {
         "ClusterConfiguration.etcd.external.certFile": "--etcd-certfile",
         "ClusterConfiguration.etcd.external.keyFile": "--etcd-keyfile",
         "ClusterConfiguration.etcd.local.extraArgs.quota-backend-bytes": "--quota-backend-bytes",
+        "ClusterConfiguration.etcd.local.extraArgs.heartbeat-interval": "--heartbeat-interval",
+        "ClusterConfiguration.etcd.local.extraArgs.election-timeout": "--election-timeout",
         "ClusterConfiguration.scheduler.extraArgs.config": "--scheduler-config",
         "ClusterConfiguration.scheduler.extraArgs.feature-gates": "--feature-gates",
     ]

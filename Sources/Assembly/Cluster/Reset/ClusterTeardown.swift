@@ -92,7 +92,13 @@ package struct ClusterTeardown {
         try await self.console.step("control groups") {
             for addOn in self.options.addOns.all { try await addOn.removeFromHost(self.options) }
             try await ControlGroups.remove(self.options.cgroupName)
-            try await ControlGroups.remove(self.options.systemCgroupName)
+            do {
+                try await ControlGroups.remove(self.options.systemCgroupName)
+            } catch {
+                // A process that crashed has left a helper program behind, which will not end by itself.
+                try ControlGroups.killProcesses(in: self.options.systemCgroupName)
+                try await ControlGroups.remove(self.options.systemCgroupName)
+            }
         }
         try await self.console.step("kernel settings") {
             try await KernelSettingsRecord(path: layout.kernelSettings).restore()

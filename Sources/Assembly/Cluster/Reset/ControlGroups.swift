@@ -10,10 +10,22 @@ enum ControlGroups {
 
     /// Removes the group, with the groups below it, from every hierarchy.
     static func remove(_ name: String) async throws {
-        let hierarchies = (try? Files.names(in: Self.root)) ?? []
-        for directory in ["\(Self.root)/\(name)"] + hierarchies.map({ "\(Self.root)/\($0)/\(name)" }) {
-            try await Self.removeTree(directory)
+        for directory in Self.directories(of: name) { try await Self.removeTree(directory) }
+    }
+
+    /// Kills the processes that are directly in the cgroup, other than this one.
+    static func killProcesses(in name: String) throws {
+        let lines = Self.directories(of: name).flatMap {
+            Files.line("\($0)/cgroup.procs")?.split(separator: "\n") ?? []
         }
+        // A process of another PID namespace is listed as 0.
+        for pid in Set(lines.compactMap { Int32($0) }) where pid > 0 && pid != getpid() {
+            try ProcessHandle(pid: pid)?.signal(SIGKILL)
+        }
+    }
+
+    private static func directories(of name: String) -> [String] {
+        ["\(Self.root)/\(name)"] + ((try? Files.names(in: Self.root)) ?? []).map { "\(Self.root)/\($0)/\(name)" }
     }
 
     /// Returns a cgroup and its descendants, innermost first. The kernel removes a cgroup's files along with it.

@@ -4,8 +4,7 @@ internal import Linux
 internal import Logging
 
 /// Shutdown signals from systemd-logind. A `systemd-inhibit` process holds the inhibitor lock for as long as a `busctl`
-/// process monitors the signals: so the kernel releases the lock whatever happens to the kubelet, and the kubelet
-/// speaks no D-Bus itself.
+/// process monitors the signals, so that the kubelet speaks no D-Bus itself. Both outlive a kubelet that crashes.
 struct LogindSource: ShutdownSource {
     private static let manager = "org.freedesktop.login1.Manager"
     private static let path = "/org/freedesktop/login1"

@@ -42,13 +42,13 @@ final class LogThread {
         /// A sole member's log keeps no entries in memory; with peers it keeps these for slow ones.
         let entriesKeptForPeers: Int
         let electionTicks: Int
+        /// The timeout for proposals and reads.
+        let requestTimeout: Duration
         let logger: Logger
     }
 
     /// The largest batch that is applied in place: about as many entries as take the time of waking a thread.
     static let inPlaceMax = 32
-    /// The timeout for proposals and reads: etcd's request timeout, including two election timeouts.
-    private static let requestTimeout = Duration.seconds(7)
     /// The retry interval for writes that failed on a full disk.
     static let retryInterval = Duration.milliseconds(500)
 
@@ -128,7 +128,7 @@ final class LogThread {
 
     /// Handles what came in and does all that follows from it.
     private func step(_ items: [Item]) throws {
-        self.deadline = self.context.clock.now() + Self.requestTimeout
+        self.deadline = self.context.clock.now() + self.context.requestTimeout
         for item in items { try self.handle(item) }
         self.tickIfDue()
         try self.work()

@@ -4,23 +4,23 @@ internal import Wire
 /// The pending membership changes, and the member list as of the last committed one. Used by the log thread.
 struct MembershipChanges {
     private let book: MemberBook
+    private let requestTimeout: Duration
     private var members: [Etcd.Member]
     private var underWay: [UInt64: (request: MembershipRequest, deadline: Duration)] = [:]
     /// The requests that arrived while another change was in progress.
     private var postponed: [(request: MembershipRequest, deadline: Duration)] = []
 
-    private static let requestTimeout = Duration.seconds(7)
-
     var hasPostponed: Bool { !self.postponed.isEmpty }
 
-    init(book: MemberBook) {
+    init(book: MemberBook, requestTimeout: Duration) {
+        self.requestTimeout = requestTimeout
         self.book = book
         self.members = book.members
     }
 
     /// Proposes a change, or refuses it.
     mutating func propose(_ request: MembershipRequest, to node: inout RaftNode, now: Duration) {
-        self.propose(request, to: &node, deadline: now + Self.requestTimeout)
+        self.propose(request, to: &node, deadline: now + self.requestTimeout)
     }
 
     /// Tries again what had to wait for another change.

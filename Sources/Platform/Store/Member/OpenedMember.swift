@@ -111,11 +111,13 @@ struct OpenedMember {
         let heartbeat = configuration.cluster?.heartbeatInterval ?? .milliseconds(100)
         let election = configuration.cluster?.electionTimeout ?? .milliseconds(1000)
         let electionTicks = max(2, Int(election / heartbeat))
+        // As in etcd, a request outlasts two elections.
+        let requestTimeout = Duration.seconds(5) + max(election, .seconds(1)) * 2
         self.logThread = LogThread(
             node: try opened.makeNode(self.identity, electionTicks: electionTicks),
             log: log,
             appliedIndex: opened.numbers.applied.index,
-            membershipChanges: MembershipChanges(book: self.book),
+            membershipChanges: MembershipChanges(book: self.book, requestTimeout: requestTimeout),
             context: LogThread.Context(
                 inbox: self.logInbox,
                 outbox: self.applyInbox,
@@ -127,6 +129,7 @@ struct OpenedMember {
                 tick: heartbeat,
                 entriesKeptForPeers: surroundings.entriesKeptForPeers,
                 electionTicks: electionTicks,
+                requestTimeout: requestTimeout,
                 logger: logger
             )
         )

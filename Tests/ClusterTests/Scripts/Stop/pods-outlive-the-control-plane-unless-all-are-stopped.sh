@@ -7,6 +7,10 @@ timeout 100 $M up $F --detach --sample
 k run polite --image=martlet.local/hello:1 --restart=Never --command -- \
     sh -c 'trap "sleep 3; exit 7" TERM; echo trapped; while :; do sleep 0.1; done'
 trapped() { k logs polite | grep trapped; }; until_true trapped
+# This stands for a helper program that a crashed process has left in the node's cgroup.
+group=$(grep -om 1 'martlet.*-system' /proc/$(cat $D/state/martlet.pid)/cgroup)
+helper=$(setsid tail -f /dev/null >/dev/null 2>&1 & echo $!)
+for procs in /sys/fs/cgroup/{,*/}$group/cgroup.procs; do [ ! -e $procs ] || echo $helper > $procs; done
 echo "== mctl"; $D/bin/mctl get pod polite -o name
 echo "== stop"; $M stop $F >/dev/null; until_true answers && echo pods
 curl -sk -m 2 https://127.0.0.1:6443 || echo gone
