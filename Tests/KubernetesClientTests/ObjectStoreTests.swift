@@ -100,6 +100,17 @@ struct ObjectStoreTests {
         #expect(store.keys.map(\.name) == ["b", "new"])
     }
 
+    /// A restore raises the store's revision, and leaves each object the version that it had in the backup.
+    @Test func listTakesObjectsBackToARestoredBackup() {
+        var store = ObjectStore()
+        _ = store.upsert(self.versioned("changed", 9))
+        _ = store.upsert(self.versioned("written", 1002))
+        let restored = [self.versioned("changed", 5), self.versioned("written", 6)]
+        let changes = store.replace(restored, resourceVersion: "1000")
+        #expect(changes == [ObjectChange(old: self.versioned("changed", 9), new: restored[0])])
+        #expect(store.all == [restored[0], self.versioned("written", 1002)])
+    }
+
     @Test func aDeletionIsForgottenAtTheSecondOccasion() {
         var store = ObjectStore()
         _ = store.remove(ObjectKey(name: "a"), final: self.versioned("a", 5))

@@ -74,6 +74,13 @@ struct StatusManagerTests {
         #expect(manager.written?.metadata.resourceVersion == "2")
     }
 
+    @Test func aStatusFromARestoredBackupIsCorrected() throws {
+        var manager = try Self.settled()
+        manager.observe(Self.object(6))
+        manager.observe(Self.object(2, CoreV1.PodStatus { $0.phase = .pending }))
+        #expect(manager.written?.status.phase == .running)
+    }
+
     @Test func whatIsEqualIsNotWritten() throws {
         var manager = try Self.settled()
         // The watch tells late of what was before the kubelet's own write.

@@ -26,6 +26,7 @@ package struct ManualBackup {
     /// Writes the archive, and prints what it contains and what it lacks.
     /// - Throws: `BootstrapError` if the control plane is not running, or if the path holds something else.
     package func run(_ options: ClusterOptions) async throws {
+        try options.role.checkIsControlPlane()
         let store = try StoreMembership(options, logger: self.logger)
         guard ProcessLock.holder(path: ClusterLayout(options).pidFile) != nil else {
             throw BootstrapError(.notReady, "the control plane is not running: `martlet up --detach` starts it")

@@ -197,7 +197,8 @@ package struct NodeRestore {
             The backup has other nodes: \(others.joined(separator: ", ")). Workers that still run come back by \
             themselves if this machine has an address of a former control plane, and the CA is the same. Otherwise run \
             `martlet stop` on each, and the line of `martlet token create --node-name NAME --print-join-command`. For \
-            a node that is gone for good, `kubectl delete node NAME` has its pods replaced.
+            a node that is gone for good, `kubectl delete node NAME` has its pods replaced. Their volumes are not \
+            in the backup: copy any that were lost back by hand.
             """
         )
     }

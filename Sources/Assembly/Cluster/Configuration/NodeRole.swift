@@ -21,4 +21,10 @@ enum NodeRole: String, CaseIterable, Sendable {
         case .worker: "`martlet join`"
         }
     }
+
+    /// Throws `BootstrapError` on a worker, for a command that needs a control plane's keys.
+    func checkIsControlPlane() throws {
+        guard self == .worker else { return }
+        throw BootstrapError(.badOption, "this machine is a worker: run the command on a control plane")
+    }
 }

@@ -35,9 +35,7 @@ package struct KubeconfigExport {
     /// Prints the kubeconfig, or adds the cluster to that of the invoking user.
     /// - Throws: `BootstrapError` on a worker, or if the administrator's kubeconfig lacks the cluster.
     package func run(_ options: ClusterOptions) async throws {
-        guard !options.isWorker else {
-            throw BootstrapError(.badOption, "this machine is a worker: run the command on a control plane")
-        }
+        try options.role.checkIsControlPlane()
         if self.merge { return Console().line(try Self.merge(options)) }
         let admin = try Kubeconfig(path: options.kubeconfigPath)
         guard var cluster = admin.clusters[AdministratorFile.clusterName],
@@ -50,13 +48,14 @@ package struct KubeconfigExport {
         if self.server != nil { cluster.tlsServerName = "kubernetes" }
         if let name = self.user {
             let access = try UserAccess(name: name, role: self.role, namespace: self.namespace, validity: self.validity)
-            let logger = self.logger
-            credentials = try await KubernetesClient.with(
+            let (granted, summary) = try await KubernetesClient.with(
                 kubeconfig: options.kubeconfigPath,
-                logger: logger,
-                access.grant
-            )
-            Console(standardError: true).line(access.summary)
+                logger: self.logger
+            ) {
+                try await (access.grant($0), access.summary($0))
+            }
+            credentials = granted
+            Console(standardError: true).line(summary)
         }
         var file = Kubeconfig(
             clusterName: "martlet-\(options.nodeName)",

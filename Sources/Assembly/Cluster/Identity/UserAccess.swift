@@ -34,13 +34,19 @@ struct UserAccess: Sendable {
         (self.name, self.role, self.namespace, self.seconds) = (name, role, namespace, seconds)
     }
 
-    /// A sentence that says what the user may do, and how to take that back.
-    var summary: String {
-        guard let role else { return "No role was given: \(self.name) has the rights of any bindings with that name." }
-        let binding = self.namespace.map { "-n \($0) rolebinding" } ?? "clusterrolebinding"
-        let scope = self.namespace.map { "the namespace \($0)" } ?? "the whole cluster"
-        return "\(self.name) has the role \(role) in \(scope). "
-            + "To take it back: kubectl delete \(binding) \(self.bindingName(role))"
+    /// Returns one line for each role that this command has ever given the user, with the way to take it back.
+    func summary(_ client: KubernetesClient) async throws -> String {
+        let bindings =
+            try await client.list(RBACV1.ClusterRoleBinding.self).items.map { ($0.metadata, $0.roleRef.name) }
+            + client.list(RBACV1.RoleBinding.self).items.map { ($0.metadata, $0.roleRef.name) }
+        let lines = bindings.filter { $0.name == self.bindingName($1) }.map { metadata, role in
+            let binding = metadata.namespace.nonEmpty.map { "-n \($0) rolebinding" } ?? "clusterrolebinding"
+            let scope = metadata.namespace.nonEmpty.map { "the namespace \($0)" } ?? "the whole cluster"
+            return "\(self.name) has the role \(role) in \(scope). "
+                + "To take it back: kubectl delete \(binding) \(metadata.name)"
+        }
+        let note = "No role was given: \(self.name) has the rights of any bindings with that name."
+        return ((self.role == nil ? [note] : []) + lines).joined(separator: "\n")
     }
 
     /// Binds the role, and returns new credentials.

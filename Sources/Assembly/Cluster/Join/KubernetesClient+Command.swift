@@ -1,6 +1,7 @@
 internal import Core
 internal import Identity
 package import KubernetesClient
+internal import Linux
 package import Logging
 
 extension KubernetesClient {
@@ -32,6 +33,9 @@ extension KubernetesClient {
         logger: Logger,
         _ body: @escaping @Sendable (KubernetesClient) async throws -> Result
     ) async throws -> Result {
+        if !Files.exists(path), path == ClusterOptions.defaultKubeconfigPath {
+            try (try? InstalledNode.options(in: SettingsFile.dataDirectory))?.role.checkIsControlPlane()
+        }
         let configuration = try ClientConfiguration(ClientFlags.connection(path), userAgent: "martlet")
         return try await Self.with(configuration, logger: logger, body)
     }

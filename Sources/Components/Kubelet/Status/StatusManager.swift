@@ -21,6 +21,8 @@ struct StatusManager: Sendable {
     private var status: CoreV1.PodStatus?
     /// The Pod object as last seen, which for a static pod is its mirror pod; nil if there is none.
     private var object: CoreV1.Pod?
+    /// The version of the last object from the informer.
+    private var observedVersion: ResourceVersion?
     /// The status last written, and the status that the server stored for it. The server may drop unknown fields.
     private var answered: (written: CoreV1.PodStatus, stored: CoreV1.PodStatus)?
     private var isDeletionDue = false
@@ -31,8 +33,16 @@ struct StatusManager: Sendable {
     /// The pod is to be deleted once its status is written.
     mutating func requestDeletion() { self.isDeletionDue = true }
 
-    /// Records the API server's Pod object. Older versions, which the watch may deliver after a write, are ignored.
+    /// Records the Pod object from the informer. Versions from before a write, which may come after it, are ignored.
     mutating func observe(_ object: CoreV1.Pod) {
+        let version = ResourceVersion(object.metadata.resourceVersion)
+        // The informer itself goes back only when a backup has been restored.
+        if let version, let last = self.observedVersion, version < last { self.object = nil }
+        self.observedVersion = version
+        self.keepIfNewer(object)
+    }
+
+    private mutating func keepIfNewer(_ object: CoreV1.Pod) {
         if let known = self.object, known.metadata.uid == object.metadata.uid,
             let version = ResourceVersion(object.metadata.resourceVersion),
             let last = ResourceVersion(known.metadata.resourceVersion), version <= last
@@ -45,7 +55,7 @@ struct StatusManager: Sendable {
     /// Records that the server accepted the status of `written` and returned `stored`.
     mutating func stored(_ stored: CoreV1.Pod, for written: CoreV1.Pod) {
         self.answered = (written.status, stored.status)
-        self.observe(stored)
+        self.keepIfNewer(stored)
     }
 
     /// Records the current object after a write conflict. It replaces the known object whatever its resource version,

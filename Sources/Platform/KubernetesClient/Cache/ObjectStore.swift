@@ -52,7 +52,11 @@ package struct ObjectStore: Sendable {
     ///
     /// Stale versions are ignored: this process's own writes reach the store before the watch reports them, and older
     /// events may still be on their way.
-    package mutating func upsert(_ object: Message) -> ObjectChange? {
+    package mutating func upsert(_ object: Message) -> ObjectChange? { self.upsert(object, listedAt: nil) }
+
+    /// - Parameter listed: the version of the list that the object is from. A list overrules all that was known before
+    ///   it, even with an older version of the object, as after the restore of a backup.
+    private mutating func upsert(_ object: Message, listedAt listed: ResourceVersion?) -> ObjectChange? {
         let metadata: MetaV1.ObjectMeta = object[1]
         let key = ObjectKey(metadata)
         let version = ResourceVersion(metadata.resourceVersion)
@@ -61,7 +65,9 @@ package struct ObjectStore: Sendable {
             self.tombstones.remove(key)
         }
         let old = self.objects[key]
-        if let version, let known = old.flatMap(Self.version), version <= known { return nil }
+        if let version, let known = old.flatMap(Self.version), version <= known {
+            guard let listed, version < known, known <= listed else { return nil }
+        }
         self.objects[key] = object
         self.reindex(key, from: old, to: object)
         return old == object ? nil : ObjectChange(old: old, new: object)
@@ -104,7 +110,7 @@ package struct ObjectStore: Sendable {
         }
         var changes = gone.sorted().compactMap { self.remove($0) }
         for object in objects {
-            if let change = self.upsert(object) { changes.append(change) }
+            if let change = self.upsert(object, listedAt: listed) { changes.append(change) }
         }
         return changes
     }
