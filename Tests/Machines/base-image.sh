@@ -36,7 +36,8 @@ sed -i 's/^update_initramfs=.*/update_initramfs=no/' "$root/etc/initramfs-tools/
 # Dependencies that change a host are left for the guest to install. The others would only cost it time.
 inside apt-get satisfy -y -q --no-install-recommends "$(grep -Ev 'haproxy|busybox' <<< "$wanted" | paste -sd ,)"
 inside apt-get clean
-inside apt-get install -y -q --no-install-recommends --download-only haproxy busybox-static network-manager ufw firewalld
+inside apt-get install -y -q --no-install-recommends --download-only haproxy busybox-static network-manager ufw firewalld \
+    docker.io
 # This one comes last, as it takes resolv.conf over.
 inside apt-get install -y -q --no-install-recommends systemd-resolved
 ln -sf ../run/systemd/resolve/stub-resolv.conf "$root/etc/resolv.conf"
@@ -64,6 +65,7 @@ for list in "$root"/var/lib/apt/lists/*_Packages; do
         $2 in known' "$list" > "$list.new"
     mv "$list.new" "$list"
 done
+mkdir -p "$root/var/log/journal"
 : > "$root/etc/machine-id"
 rm -f "$root"/{etc/hostname,usr/sbin/policy-rc.d,etc/dpkg/dpkg.cfg.d/unsafe-io}
 
