@@ -51,6 +51,10 @@ enum IsolatedMachine {
             ip link set lo up
             ip link add up0 type veth peer name up1 && ip link set up1 up
             ip addr add 192.0.2.1/24 dev up0 && ip link set up0 up && ip route add default via 192.0.2.2
+            # A name server in a default range, as in a pod of another cluster, would move that range.
+            if grep -qsE '^nameserver +10\\.(9[6-9]|10[0-9]|11[01]|244)\\.' /etc/resolv.conf; then
+                : > $D.resolv; mount --bind $D.resolv /etc/resolv.conf; rm $D.resolv
+            fi
             k() { timeout 150 kubectl "$@" 2>&1; }
             until_true() {
                 local deadline=$((SECONDS + 120)) tries=0

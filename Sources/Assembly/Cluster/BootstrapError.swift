@@ -1,3 +1,8 @@
+internal import ArgumentParser
+internal import KubernetesAPI
+internal import Linux
+internal import Transport
+
 /// An error setting up, running or removing a cluster.
 package struct BootstrapError: Error, Sendable, CustomStringConvertible {
     /// The kind of failure.
@@ -22,5 +27,26 @@ package struct BootstrapError: Error, Sendable, CustomStringConvertible {
 
     package var description: String {
         self.message
+    }
+
+    /// Returns an error of a lower layer with a next step added. Errors that have their own are returned as they are.
+    package static func advising(on error: any Error) -> any Error {
+        if error is BootstrapError || error is ValidationError || error is ExitCode || error is CancellationError {
+            return error
+        }
+        let step =
+            switch error as? SyscallError {
+            case let failure? where failure.isForLackOfSpace: "Free some space on that disk"
+            case let failure? where failure.isNotFound: "Check that path"
+            case nil where error is StatusError || error is TransportError:
+                "See whether `martlet status` on the control plane finds it healthy"
+            default: "Mend that, with the help of `martlet check`"
+            }
+        return BootstrapError(.process, "\(error)\n\(step), and run this command again.")
+    }
+
+    /// Runs a command that sets a node up, and sees to it that each of its errors names a next step.
+    package static func advising(_ command: () async throws -> Void) async throws {
+        do { try await command() } catch { throw Self.advising(on: error) }
     }
 }

@@ -18,7 +18,7 @@ struct CertsCommand: AsyncParsableCommand {
         @OptionGroup var node: InstalledNode
 
         func run() async throws {
-            let rows = NodeCertificates(try self.node.options()).expirationRows
+            let rows = NodeCertificates(try self.node.nodeOptions()).expirationRows
             for line in TextColumns(rows: rows, gap: 3).lines { Console().line(line) }
         }
     }
@@ -37,7 +37,7 @@ struct CertsCommand: AsyncParsableCommand {
         @OptionGroup var logging: LoggingFlags
 
         func run() async throws {
-            try await NodeCertificates(self.node.options()).renew(self.names, logger: self.logging.logger())
+            try await NodeCertificates(self.node.nodeOptions()).renew(self.names, logger: self.logging.logger())
         }
     }
 
@@ -71,7 +71,7 @@ struct CertsCommand: AsyncParsableCommand {
         @OptionGroup var node: InstalledNode
 
         func run() async throws {
-            let options = try self.node.options()
+            let options = try self.node.nodeOptions()
             try await CertsCommand.rotate(.clusterAuthority, of: options) { stage in
                 switch stage {
                 case .trust:
@@ -96,7 +96,7 @@ struct CertsCommand: AsyncParsableCommand {
         @OptionGroup var node: InstalledNode
 
         func run() async throws {
-            let options = try self.node.options()
+            let options = try self.node.nodeOptions()
             let directory = "\(ClusterLayout(options).pki)/etcd"
             try await CertsCommand.rotate(.storeAuthority, of: options) { stage in
                 switch stage {
@@ -120,7 +120,7 @@ struct CertsCommand: AsyncParsableCommand {
         @OptionGroup var node: InstalledNode
 
         func run() async throws {
-            try await CertsCommand.rotate(.serviceAccountKey, of: self.node.options()) { stage in
+            try await CertsCommand.rotate(.serviceAccountKey, of: self.node.nodeOptions()) { stage in
                 switch stage {
                 case .trust:
                     "all API servers accept the new key beside the old one. If other systems verify these tokens, "
@@ -145,7 +145,7 @@ struct CertsCommand: AsyncParsableCommand {
         @OptionGroup var logging: LoggingFlags
 
         func run() async throws {
-            let certificates = NodeCertificates(try self.node.options())
+            let certificates = NodeCertificates(try self.node.nodeOptions())
             Console().line(try await certificates.upload(key: self.certificateKey, logger: self.logging.logger()))
         }
     }

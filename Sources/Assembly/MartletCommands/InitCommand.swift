@@ -28,7 +28,7 @@ struct InitCommand: AsyncParsableCommand {
         try HostRequirements.check()
         let arguments = try KubeadmFlags.arguments(for: .initialization)
         let command = arguments == Array(CommandLine.arguments.dropFirst(2)) ? self : try Self.parse(arguments)
-        try await command.initialize(ClusterConfiguration(arguments: arguments))
+        try await BootstrapError.advising { try await command.initialize(ClusterConfiguration(arguments: arguments)) }
     }
 
     private func initialize(_ configuration: ClusterConfiguration) async throws {

@@ -32,13 +32,16 @@ struct JoinCommand: AsyncParsableCommand {
         try HostRequirements.check()
         let arguments = try KubeadmFlags.arguments(for: .join)
         let command = arguments == Array(CommandLine.arguments.dropFirst(2)) ? self : try Self.parse(arguments)
-        try await command.join(ClusterConfiguration(arguments: arguments))
+        try await BootstrapError.advising { try await command.join(ClusterConfiguration(arguments: arguments)) }
     }
 
     private func join(_ configuration: ClusterConfiguration) async throws {
         let hashes = self.discoveryTokenCaCertHash.flatMap { $0.lowercased().split(separator: ",").map(String.init) }
         guard let endpoint, let token = try self.token.map(BootstrapToken.parse), !hashes.isEmpty else {
-            throw ValidationError("HOST:PORT, --token and --discovery-token-ca-cert-hash are needed, or --config")
+            throw ValidationError(
+                "HOST:PORT, --token and --discovery-token-ca-cert-hash are needed, or --config: run the line that "
+                    + "`martlet token create --print-join-command` prints on a control plane"
+            )
         }
         guard self.controlPlane == (self.certificateKey != nil) else {
             throw ValidationError("--control-plane and --certificate-key go together: see `martlet certs upload`")

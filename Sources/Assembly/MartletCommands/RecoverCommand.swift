@@ -15,7 +15,7 @@ struct RecoverCommand: AsyncParsableCommand {
 
     func run() async throws {
         try await QuorumRecovery(confirmation: self.confirmation, logger: self.logging.logger()).run(
-            self.node.options()
+            self.node.nodeOptions()
         )
     }
 }

@@ -29,12 +29,14 @@ struct RestoreCommand: AsyncParsableCommand {
 
     func run() async throws {
         try HostRequirements.check()
-        try await NodeRestore(
+        let restore = NodeRestore(
             path: self.path,
             keyFile: self.keyFile,
             volumes: self.volumes,
             confirmation: self.confirmation,
             logger: self.logging.logger()
-        ).run(ClusterConfiguration(arguments: Array(CommandLine.arguments.dropFirst(2))))
+        )
+        let arguments = Array(CommandLine.arguments.dropFirst(2))
+        try await BootstrapError.advising { try await restore.run(ClusterConfiguration(arguments: arguments)) }
     }
 }

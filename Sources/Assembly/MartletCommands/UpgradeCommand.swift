@@ -18,7 +18,7 @@ struct UpgradeCommand: AsyncParsableCommand {
 
         /// Prints the plan. Throws if the version skew policy or the quorum forbids the upgrade.
         func checked(_ console: Console) async throws -> NodeUpgrade {
-            let upgrade = try NodeUpgrade(self.node.options(), to: self.program, logger: self.logging.logger())
+            let upgrade = try NodeUpgrade(self.node.nodeOptions(), to: self.program, logger: self.logging.logger())
             let (rows, objections) = try await upgrade.plan()
             for line in TextColumns(rows: rows, gap: 3).lines { console.line(line) }
             guard objections.isEmpty else {

@@ -15,7 +15,7 @@ package struct FloatingAddress: Sendable {
         self.link = link
     }
 
-    /// Adds the address, or prolongs its lifetime.
+    /// Adds the address, or prolongs its lifetime. `HostLinks` knows it as floating by a lifetime of at most 30 s.
     package func hold(seconds: UInt32) throws(SyscallError) {
         // A deprecated IPv6 address is answered for, but not chosen as a source (RFC 6724 §5, rule 3).
         let preferred = self.address.isIPv4 ? seconds : 0

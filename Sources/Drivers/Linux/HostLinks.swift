@@ -17,9 +17,17 @@ package struct HostLinks: Hashable, Sendable {
         package var addresses: Set<String> = []
         /// The link's IP addresses with their prefix lengths.
         package var networks: Set<CIDR> = []
-        var index: UInt32 = 0
+        /// The addresses that a `FloatingAddress` holds, known by their full prefix and their lifetime of seconds.
+        package var floating: Set<IPAddress> = []
+        /// The addresses that are likely to last, in the kernel's order. They are neither floating, secondary or
+        /// temporary, nor tentative or deprecated.
+        package var lasting: [IPAddress] = []
+        /// The kernel's number for the link.
+        package var index: UInt32 = 0
         var mac: [UInt8] = []
     }
+
+    private static let floatingSecondsMax: UInt32 = 30
 
     /// The links by name.
     package private(set) var links: [String: Link] = [:]
@@ -56,6 +64,15 @@ package struct HostLinks: Hashable, Sendable {
             guard let name = names[Netlink.number(message.dropFirst(4).prefix(4))] else { continue }
             self.links[name]?.addresses.insert(network.address.description)
             self.links[name]?.networks.insert(network)
+            let attributes = NetlinkAttributes(message.dropFirst(MemoryLayout<ifaddrmsg>.size))
+            // The valid lifetime is the second number of `struct ifa_cacheinfo`.
+            let seconds = attributes.value(IFA_CACHEINFO).map { Netlink.number($0.dropFirst(4).prefix(4)) } ?? .max
+            let flags = Netlink.number(message.dropFirst(2).prefix(1))
+            if network.hostBits == 0, seconds <= Self.floatingSecondsMax {
+                self.links[name]?.floating.insert(network.address)
+            } else if flags & UInt32(IFA_F_SECONDARY | IFA_F_TENTATIVE | IFA_F_DEPRECATED) == 0 {
+                self.links[name]?.lasting.append(network.address)
+            }
         }
     }
 

@@ -34,6 +34,20 @@ package struct HostRoute: Hashable, Sendable {
         }
     }
 
+    /// The networks that the unicast routes of all tables lead to, each with its route's protocol number and the index
+    /// of its link, which is 0 for a route with several next hops. Default routes are left out.
+    package static func destinations() throws(SyscallError) -> [(range: CIDR, protocolNumber: UInt8, link: UInt32)] {
+        let size = MemoryLayout<rtmsg>.size
+        return try Netlink.ask(.route, type: RTM_GETROUTE, [UInt8](repeating: 0, count: size)).compactMap { message in
+            let (head, attributes) = (Array(message.prefix(size)), NetlinkAttributes(message.dropFirst(size)))
+            guard head.count == size, head[7] == UInt8(RTN_UNICAST),
+                let address = attributes.value(RTA_DST).flatMap({ IPAddress(bytes: Array($0)) }),
+                let range = CIDR(address: address, prefixLength: Int(head[1]))
+            else { return nil }
+            return (range, head[5], attributes.value(RTA_OIF).map(Netlink.number) ?? 0)
+        }
+    }
+
     /// Adds the route. Fails with EEXIST if there is one to the same destination, whoever made it.
     package func add() throws(SyscallError) {
         try Netlink.change(.route, type: RTM_NEWROUTE, flags: NLM_F_CREATE | NLM_F_EXCL, self.message)

@@ -29,7 +29,8 @@ struct PreflightTests {
         #expect(
             problems == [
                 "port 6443 is taken by nginx (process 123): end it, or choose another with --secure-port",
-                "--node-ip: 192.0.2.1 is not an address of this machine",
+                "--node-ip: 192.0.2.1 is not an address of this machine: choose one that `ip address` shows, or leave "
+                    + "it out",
             ]
         )
     }
@@ -45,7 +46,8 @@ struct PreflightTests {
     @Test func onePortForTwoIsAnError() throws {
         var options = try Self.options()
         options.kubeletPort = options.securePort
-        #expect(PortPlan(options).problems { _, _, _ in nil } == ["--secure-port and --kubelet-port are both 6443"])
+        let problem = "--secure-port and --kubelet-port are both 6443: choose another for one of them"
+        #expect(PortPlan(options).problems { _, _, _ in nil } == [problem])
     }
 
     @Test func onlyFlagsOfTheCommandLineDiffer() throws {

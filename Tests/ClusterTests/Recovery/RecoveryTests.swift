@@ -28,7 +28,8 @@ struct RecoveryTests {
                 """,
                 "refused": """
                 Error: /whole.age is encrypted: name its key with --key-file
-                Error: /cut.age is damaged, or no backup: its encrypted content was changed or truncated
+                Error: /cut.age is damaged, or no backup: its encrypted content was changed or truncated. \
+                Use another copy or an earlier backup
                 one two three
                 """,
                 "with volumes": """

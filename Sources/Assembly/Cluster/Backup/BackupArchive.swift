@@ -41,7 +41,7 @@ struct BackupArchive {
         let texts = try Self.read(path, key: key, snapshot: output, volumes: nil)
         self.revision = try Self.explaining(path) { try SnapshotStatus(path: snapshot, checksHash: true).revision }
         guard let keys = SharedKeys({ texts["pki/\($0)"] }) else {
-            throw BootstrapError(.file, "\(path) is damaged, or no backup: it lacks the cluster's keys")
+            throw Self.damage(of: path, "it lacks the cluster's keys")
         }
         self.keys = keys
         self.flags = SavedFlags.flags(in: texts[Self.flagsName] ?? "")
@@ -102,7 +102,7 @@ struct BackupArchive {
             }
         }
         guard files[Self.sumsName] == Array(Self.sums(digests).utf8) else {
-            throw BootstrapError(.file, "\(path) is damaged, or no backup: its files do not match \(Self.sumsName)")
+            throw Self.damage(of: path, "its files do not match \(Self.sumsName)")
         }
         return files.mapValues { String(decoding: $0, as: UTF8.self) }
     }
@@ -130,6 +130,10 @@ struct BackupArchive {
         }
     }
 
+    private static func damage(of path: String, _ cause: String) -> BootstrapError {
+        BootstrapError(.file, "\(path) is damaged, or no backup: \(cause). Use another copy or an earlier backup")
+    }
+
     /// Runs `body`, and adds the archive's path to errors about its content.
     private static func explaining<Value>(_ path: String, _ body: () throws -> Value) throws -> Value {
         do {
@@ -137,9 +141,12 @@ struct BackupArchive {
         } catch let error as SyscallError {
             throw error
         } catch let error as BootstrapError where error.code == .notPermitted {
-            throw BootstrapError(.notPermitted, "--key-file does not open \(path): \(error)")
+            throw BootstrapError(
+                .notPermitted,
+                "--key-file does not open \(path): \(error). Name the file that the backup was made with"
+            )
         } catch {
-            throw BootstrapError(.file, "\(path) is damaged, or no backup: \(error)")
+            throw Self.damage(of: path, "\(error)")
         }
     }
 }

@@ -45,7 +45,7 @@ enum VolumeTar {
         _ body: (Descriptor) throws -> Void
     ) throws -> Int32 {
         guard let path = ["/usr/bin/tar", "/bin/tar"].first(where: Files.exists) else {
-            throw BootstrapError(.process, "volumes need GNU tar, which is not installed")
+            throw BootstrapError(.process, "volumes need GNU tar: install the package tar")
         }
         var pid: Int32 = 0
         // Each end of the pipe is closed when its last reference goes, which tells the other side.
@@ -61,7 +61,12 @@ enum VolumeTar {
         let hasFailed = status > (isPacking ? Self.changedStatus : 0)
         // A broken pipe is the consequence of tar's failure. Any other error is its cause.
         if case .failure(let error) = outcome, isPacking || !hasFailed || !(error is SyscallError) { throw error }
-        guard !hasFailed else { throw BootstrapError(.process, "tar failed in \(directory) with status \(status)") }
+        guard !hasFailed else {
+            throw BootstrapError(
+                .process,
+                "tar failed in \(directory) with status \(status): see its message, and check that disk"
+            )
+        }
         return status
     }
 }

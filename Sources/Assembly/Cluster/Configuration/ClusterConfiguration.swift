@@ -19,6 +19,8 @@ package struct ClusterConfiguration: Sendable {
     var flags: [String: String]
     /// The flags that the command line sets, or whose values have changed in the configuration file.
     private(set) var changed: Set<String>
+    /// One sentence for each default that `avoidHostNetworks` has replaced.
+    var choices: [String] = []
     /// The role that the machine has had so far.
     let savedRole: NodeRole
     let commandLine: CommandLineSettings
@@ -59,6 +61,12 @@ package struct ClusterConfiguration: Sendable {
             keeping: Self.identity.filter { Self.isNeeded($0, in: role) }
         )
         self.flags["--data-dir"] = directory
+        // Pods and volumes are bound to the node's name, so it outlives the host name that it was taken from.
+        if self.flags["--node-name"] == nil, let name = DirectoryMarker.ofCluster(in: directory)?.flags["--node-name"],
+            name != NodeAddress.hostName()
+        {
+            self.flags["--node-name"] = name
+        }
         self.flags["--role"] = self.savedRole.rawValue
         self.changed.remove("--role")
     }
@@ -155,6 +163,7 @@ package struct ClusterConfiguration: Sendable {
     /// Returns the error with an added line for each flag that it mentions and that was not set on the command line.
     /// The line says where the value came from.
     func explaining(_ error: any Error) -> any Error {
+        if error is SyscallError { return BootstrapError.advising(on: error) }
         guard var error = error as? BootstrapError else { return error }
         let words = Set(
             error.message.split { " :,()<>`".contains($0) }.map { ClusterFlags.aliases[String($0)] ?? "\($0)" }
@@ -164,7 +173,9 @@ package struct ClusterConfiguration: Sendable {
             guard self.flags[setting.flag] != nil else { continue }
             guard self.commandLine.flags[setting.flag] == nil, setting.flag != "--data-dir" else { continue }
             let origin = self.fileOrigin(of: setting.flag).map { "is \(setting.path) in \($0)" }
-            let saved = "is saved from an earlier start; `martlet config unset \(setting.path)` forgets it"
+            let isFixed = Self.isNeeded(setting.flag, in: self.savedRole) || setting.flag == "--node-name"
+            let hint = isFixed ? "" : "; `martlet config unset \(setting.path)` forgets it"
+            let saved = "is saved from an earlier start\(hint)"
             error.message += "\n\(setting.ownFlag) \(origin ?? saved)."
         }
         return error

@@ -84,6 +84,18 @@ extension ClusterOptions {
         )
     }
 
+    /// Throws if a member of a store with other members would start at a new address, at which they never look for it.
+    func checkKeepsMemberAddress() throws {
+        guard self.role == .controlPlane, !self.forcesNewCluster, !ClusterLayout(self).otherMembers.lines.isEmpty,
+            let former = DirectoryMarker.read(in: self.dataDirectory)?.flags["--node-ip"]?.prefix(while: { $0 != "," }),
+            former != self.nodeAddress
+        else { return }
+        throw BootstrapError(
+            .badOption,
+            "the other control planes know this one at \(former): \(self.lostAddressRemedy)"
+        )
+    }
+
     /// Throws if the cluster on this machine cannot go on with these options.
     func checkFitsExistingCluster() throws {
         if self.localNodes == nil, let count = DirectoryMarker.read(in: self.dataDirectory)?.flags["--nodes"] {

@@ -11,8 +11,8 @@ extension ClusterFlags {
         let families =
             (services ?? pods)?.map(\.family) ?? self.formerFamilies ?? preferred ?? given?.map(\.family)
             ?? NodeAddress.families()
-        let podRanges = pods ?? families.compactMap { CIDR($0 == .ipv4 ? "10.244.0.0/16" : "fd00:10:244::/56") }
-        let serviceRanges = services ?? families.compactMap { CIDR($0 == .ipv4 ? "10.96.0.0/12" : "fd00:10:96::/112") }
+        let podRanges = pods ?? families.compactMap { RangeKind.pods.candidates($0).first }
+        let serviceRanges = services ?? families.compactMap { RangeKind.services.candidates($0).first }
         try Self.check(podRanges: podRanges, serviceRanges: serviceRanges)
         var options = ClusterOptions(
             nodeName: (self.nodeName ?? NodeAddress.hostName()).lowercased(),
@@ -25,17 +25,22 @@ extension ClusterFlags {
         )
         for address in given ?? [] {
             guard address.isGlobalUnicast else {
-                throw BootstrapError(.badOption, "--node-ip \(address) is unreachable from pods")
+                let remedy = "leave the flag out, which also works on a machine without a network"
+                throw BootstrapError(.badOption, "--node-ip \(address) is unreachable from pods: \(remedy)")
             }
             guard families.contains(address.family) else {
                 let ranges = FamilyList.text(serviceRanges)
-                throw BootstrapError(.badOption, "--node-ip \(address) is of no IP family of the cluster (\(ranges))")
+                throw BootstrapError(
+                    .badOption,
+                    "--node-ip \(address) is of no IP family of the cluster (\(ranges)): choose one that is"
+                )
             }
         }
         let (primary, second) = (given?.first { $0.family == families[0] }, given?.first { $0.family != families[0] })
         (options.isNodeAddressFixed, options.isSecondNodeAddressFixed) = (primary != nil, second != nil)
         // A machine without a network is reached at the gateway of its pods.
-        options.nodeAddress = (primary ?? NodeAddress.detect(families[0]))?.description ?? options.podGateway
+        let address = primary ?? NodeAddress.detect(families[0], outside: options.nodePodRanges)
+        options.nodeAddress = address?.description ?? options.podGateway
         options.hasCloudProvider = try self.cloud.isExternal()
         options.secondNodeAddress = second ?? options.detectedSecondAddress
         return options
@@ -57,7 +62,9 @@ extension ClusterFlags {
             )
         }
         for (pods, services) in zip(podRanges, serviceRanges) where pods.overlaps(services) {
-            throw BootstrapError(.badOption, "--pod-cidr \(pods) overlaps --service-cidr \(services)")
+            let free = RangeKind.services.candidates(pods.family).first { !$0.overlaps(pods) }
+            let remedy = free.map { "use --service-cidr \($0)" } ?? "choose other ranges"
+            throw BootstrapError(.badOption, "--pod-cidr \(pods) overlaps --service-cidr \(services): \(remedy)")
         }
         for range in podRanges where range.hostBits < 3 || range.prefixLength < 8 {
             throw BootstrapError(.badOption, "--pod-cidr \(range) is not a CIDR of at least 8 addresses and /8 at most")

@@ -22,7 +22,7 @@ package struct ClusterFlags: ParsableArguments {
     @Option(help: "Directory of registry mirror configuration, laid out like containerd's certs.d.")
     var registryConfigPath = ClusterOptions.defaultRegistryConfigPath
 
-    @Option(help: "Node name; by default the hostname.")
+    @Option(help: "Node name; by default the hostname at the first start.")
     var nodeName: String?
 
     @Option(
@@ -47,7 +47,8 @@ package struct ClusterFlags: ParsableArguments {
         name: [.long, .customLong("pod-network-cidr")],
         help: """
             CIDR ranges for pod IPs, one per IP family, separated by a comma; by default 10.244.0.0/16 and \
-            fd00:10:244::/56, as far as the machine has a route to the world of their family.
+            fd00:10:244::/56, as far as the machine has a route to the world of their family. Others are \
+            chosen if the machine's networks use these.
             """
     )
     var podCIDR: String?
@@ -96,10 +97,13 @@ package struct ClusterFlags: ParsableArguments {
         var options = try self.addressOptions(preferring: families)
         let paths = [self.dataDir, self.stateDir, self.kubeconfig, self.registryConfigPath]
         for path in paths where !path.hasPrefix("/") || path == "/" {
-            throw BootstrapError(.badOption, "\(path) is not an absolute path")
+            throw BootstrapError(.badOption, "\(path) is not an absolute path: name one below /")
         }
         guard self.dataDir != self.stateDir else {
-            throw BootstrapError(.badOption, "--data-dir and --state-dir are both \(self.dataDir)")
+            throw BootstrapError(
+                .badOption,
+                "--data-dir and --state-dir are both \(self.dataDir): choose two directories"
+            )
         }
         options.dataDirectory = self.dataDir
         options.stateDirectory = self.stateDir
@@ -109,7 +113,7 @@ package struct ClusterFlags: ParsableArguments {
             ("--secure-port", self.securePort), ("--store-port", self.storePort),
             ("--kubelet-port", self.kubeletPort), ("--store-peer-port", self.storePeerPort),
         ] where !(1...65_535).contains(port) {
-            throw BootstrapError(.badOption, "\(flag) \(port) is not a valid port")
+            throw BootstrapError(.badOption, "\(flag) \(port) is not a valid port: choose one from 1 to 65535")
         }
         options.securePort = self.securePort
         options.storePort = self.storePort

@@ -1,6 +1,7 @@
 internal import APIServer
 package import ArgumentParser
 internal import Glibc
+internal import Linux
 package import Runtime
 
 /// The flag that locates a node that has been started on this machine. Its other settings are read from its last start.
@@ -13,6 +14,23 @@ package struct InstalledNode: ParsableArguments {
 
     /// Returns the options of the last start. Throws `BootstrapError` if the directory holds no cluster.
     package func options() throws -> ClusterOptions { try Self.options(in: self.dataDir) }
+
+    /// Like `options()`, for a command that works on one node. In a cluster of `martlet up --nodes`, it throws an error
+    /// that says how to run the command on a node.
+    package func nodeOptions() throws -> ClusterOptions {
+        let options = try self.options()
+        guard let node = LocalCluster(options)?.nodes.first else { return options }
+        var words = CommandLine.arguments.dropFirst().filter { !$0.hasPrefix("--data-dir=") }
+        if let index = words.firstIndex(of: "--data-dir") { words.removeSubrange(index..<min(index + 2, words.count)) }
+        let program = Files.linkTarget(Program.ownPath) ?? "martlet"
+        let place = self.dataDir == SettingsFile.dataDirectory ? "" : " --data-dir \(self.dataDir)"
+        throw BootstrapError(
+            .badOption,
+            "this cluster was made with --nodes, and the command is for one node. To run it on \(node.name), where "
+                + "relative paths begin at /:\n  martlet node exec \(node.name)\(place) -- \(program) "
+                + "\(words.joined(separator: " ")) --data-dir \(node.options.dataDirectory)"
+        )
+    }
 
     /// Returns the options of the last start in a data directory. Throws if it holds no cluster.
     package static func options(in directory: String) throws -> ClusterOptions {

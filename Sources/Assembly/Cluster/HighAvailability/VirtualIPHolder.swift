@@ -19,7 +19,8 @@ struct VirtualIPHolder: Sendable {
         // For a broadcast or local address, the output of `ip route get` begins with the route's type instead.
         let onLink = address.isIPv4 ? "\(address) dev " : "\(address) from :: dev "
         guard route?.hasPrefix(onLink) != true else { return nil }
-        return "--control-plane-vip \(address) is not a free address on this machine's link"
+        return "--control-plane-vip \(address) is not a free address on this machine's link: choose an unused one "
+            + "in a network that `ip address` shows"
     }
 
     /// Runs until cancelled, and then gives the address up.

@@ -10,7 +10,10 @@ extension BootstrapToken {
     /// Reads a token from the command line; the error does not repeat it.
     package static func parse(_ text: String) throws(BootstrapError) -> BootstrapToken {
         if let token = BootstrapToken(text) { return token }
-        throw BootstrapError(.badOption, "a bootstrap token has the form [a-z0-9]{6}.[a-z0-9]{16}")
+        throw BootstrapError(
+            .badOption,
+            "a bootstrap token has the form [a-z0-9]{6}.[a-z0-9]{16}: `martlet token create` makes one"
+        )
     }
 }
 

@@ -31,7 +31,10 @@ package struct ClusterInfo {
         }
         guard let cluster = try Kubeconfig(yaml: self.data["kubeconfig"] ?? "").clusters.values.first,
             let authorityPEM = cluster.certificateAuthorityPEM
-        else { throw BootstrapError(.notReady, "the kubeconfig in cluster-info has no CA certificate") }
+        else {
+            let remedy = "add it with `kubectl -n kube-public edit configmap cluster-info`"
+            throw BootstrapError(.notReady, "the kubeconfig in cluster-info has no CA certificate: \(remedy)")
+        }
         self.server = cluster.server
         self.authorityPEM = authorityPEM
     }

@@ -36,6 +36,7 @@ package struct ClusterInitialization {
         var configuration = configuration
         let options = try Self.options(&configuration)
         let (layout, console) = (ClusterLayout(options), Console())
+        for choice in configuration.choices { console.line("Note: \(choice)") }
         guard try await self.kubeadm.begin(Preflight(options: options), configuration, console: console) else { return }
         let saved = configuration.saved
         let former = (flags: saved.flags, file: saved.appliedFile)
@@ -85,15 +86,23 @@ package struct ClusterInitialization {
             )
         }
         try configuration.assume(.controlPlane)
+        try configuration.avoidHostNetworks()
         let options = try configuration.options()
         guard ProcessLock.holder(path: ClusterLayout(options).pidFile) == nil else {
             throw BootstrapError(.badOption, "a cluster of `martlet up` is running: run `martlet stop` first")
         }
         try options.checkUnchanged(["--node-name", "--pod-cidr", "--service-cidr", "--cluster-domain"])
-        try options.checkIsOnNetwork()
+        // The preflight check of the ranges can name a free one.
+        if try options.rangeProblems(isJoining: false).isEmpty || options.nodeAddress == options.podGateway {
+            try options.checkIsOnNetwork()
+        }
         for range in options.podRanges where range.prefixLength >= range.nodeMaskSize {
             let share = range.family == .ipv4 ? 24 : 120
-            throw BootstrapError(.badOption, "--pod-network-cidr \(range) is too small: each node takes a /\(share)")
+            let remedy = "choose a /\(share - 8) or leave the flag out"
+            throw BootstrapError(
+                .badOption,
+                "--pod-network-cidr \(range) is too small: each node takes a /\(share), so \(remedy)"
+            )
         }
         return options
     }

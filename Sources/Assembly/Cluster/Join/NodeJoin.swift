@@ -73,7 +73,7 @@ package struct NodeJoin {
             try options.checkIsNotReserved(byControlPlanes: invitation.configuration.controlPlaneFlags)
         }
         let problems = try await ServerGreeting(from: endpoint, logger: logger).problems(asControlPlane: key != nil)
-        let preflight = Preflight(options: options, found: problems)
+        let preflight = Preflight(options: options, found: problems, isJoining: true)
         guard try await self.kubeadm.begin(preflight, configuration, console: console) else { return }
         let layout = ClusterLayout(options)
         try await ProcessLock(path: layout.pidFile).holding {

@@ -55,6 +55,9 @@ extension CertificateKey {
     /// Reads a key from the command line; the error does not repeat it.
     package static func parse(_ text: String) throws(BootstrapError) -> CertificateKey {
         if let key = CertificateKey(text) { return key }
-        throw BootstrapError(.badOption, "a certificate key has 64 hexadecimal digits")
+        throw BootstrapError(
+            .badOption,
+            "a certificate key has 64 hexadecimal digits: `martlet certs upload` prints one"
+        )
     }
 }

@@ -32,16 +32,42 @@ extension ClusterOptions {
     var detectedSecondAddress: IPAddress? {
         // A cloud provider refuses a node that claims an address unknown to the provider.
         guard let range = self.secondPodRange, !self.hasCloudProvider else { return nil }
-        // A machine that has a route but no address of its own would use the address of the pods' bridge.
-        return NodeAddress.address(towards: NodeAddress.elsewhere(range.family)).flatMap {
-            range.contains($0) ? nil : $0
+        // A machine that has a route but no address of its own would use that of a CNI provider's bridge.
+        return NodeAddress.address(towards: NodeAddress.elsewhere(range.family), keeping: self.secondNodeAddress)
+            .flatMap {
+                range.contains($0) ? nil : $0
+            }
+    }
+
+    /// The addresses that the node would have now. One that has no successor yet stays, except that a single node
+    /// falls back on its pods' gateway and drops its second address.
+    var presentAddresses: [IPAddress] {
+        guard let current = IPAddress(self.nodeAddress) else { return [] }
+        var primary: IPAddress? = current
+        if self.isWorker, !self.isNodeAddressFixed {
+            primary = self.endpoint.flatMap(self.address(towards:)).flatMap { IPAddress($0) }
         }
+        if primary == nil || self.role == .single && !self.isNodeAddressFixed {
+            let gateway = IPAddress(self.podGateway)
+            primary = NodeAddress.detect(
+                current.family,
+                keeping: current == gateway ? nil : current,
+                outside: self.isWorker ? self.podRanges : self.nodePodRanges
+            )
+            if primary == nil, self.role == .single, !self.hasExternalNetwork { primary = gateway }
+        }
+        var second = self.isSecondNodeAddressFixed ? self.secondNodeAddress : self.detectedSecondAddress
+        if second == nil, let former = self.secondNodeAddress, self.isMultiNode || SavedFlags.isOnMachine("\(former)") {
+            second = former
+        }
+        return [primary ?? current, second].compactMap(\.self)
     }
 
     /// The address of the primary family from which the machine reaches an API server; nil without a route.
     func address(towards endpoint: ControlPlaneEndpoint) -> String? {
         let family = self.podRange.family
         let host = IPAddress(endpoint.host).flatMap { $0.family == family ? $0 : nil }
-        return NodeAddress.address(towards: host ?? NodeAddress.elsewhere(family))?.description
+        let current = self.nodeAddress == self.podGateway ? nil : IPAddress(self.nodeAddress)
+        return NodeAddress.address(towards: host ?? NodeAddress.elsewhere(family), keeping: current)?.description
     }
 }

@@ -199,12 +199,17 @@ package struct ClusterOptions: Hashable, Sendable {
         guard self.nodeAddress != self.podGateway else {
             throw BootstrapError(
                 .badOption,
-                "this machine has no \(self.podRange.family.rawValue) address that other nodes could reach"
+                "this machine has no \(self.podRange.family.rawValue) address that other nodes could reach: connect it "
+                    + "to a network, or use `martlet up` for a cluster of one node"
             )
         }
         for (flag, range) in self.ranges {
             guard let address = self.nodeAddresses.first(where: range.contains) else { continue }
-            throw BootstrapError(.badOption, "the node's IP \(address) lies in the cluster's \(flag) \(range)")
+            throw BootstrapError(
+                .badOption,
+                "the node's IP \(address) lies in the cluster's \(flag) \(range): choose another address with "
+                    + "--node-ip or, for a new cluster, another range"
+            )
         }
     }
 }

@@ -25,13 +25,14 @@ package enum NodeAddress {
     /// Returns the machine's address of its first IP family, or 127.0.0.1 if it has none.
     package static func detect() -> String { Self.detect(Self.families()[0])?.description ?? "127.0.0.1" }
 
-    /// Returns the source address of packets to other machines. Without a default route, returns the machine's first
-    /// global unicast address.
-    static func detect(_ family: IPFamily) -> IPAddress? {
-        if let address = Self.address(towards: Self.elsewhere(family)) { return address }
-        let links = ((try? HostLinks())?.links ?? [:]).sorted { if_nametoindex($0.key) < if_nametoindex($1.key) }
-        return links.flatMap { $0.value.networks.map(\.address).sorted { $0.number < $1.number } }
-            .first { $0.family == family && $0.isGlobalUnicast }
+    /// Returns the source address of packets to other machines. Without a default route, returns `current` if the
+    /// machine still has it, and else its first address outside `ranges`.
+    static func detect(_ family: IPFamily, keeping current: IPAddress? = nil, outside ranges: [CIDR] = []) -> IPAddress?
+    {
+        if let address = Self.address(towards: Self.elsewhere(family), keeping: current) { return address }
+        let links = Self.hostLinks.filter(\.isUp)
+        if let current, links.contains(where: { $0.addresses.contains(current.description) }) { return current }
+        return Self.first(family, on: links, outside: ranges)
     }
 
     /// The machine's name, in lower case, as node names are.
@@ -46,7 +47,28 @@ package enum NodeAddress {
     }
 
     /// The source address of packets to an address, if pods and other machines can reach it.
-    static func address(towards destination: IPAddress) -> IPAddress? {
-        destination.localSource.flatMap { $0.isGlobalUnicast ? $0 : nil }
+    /// - Parameter current: the node's address, which needs no further look if the kernel chooses it.
+    static func address(towards destination: IPAddress, keeping current: IPAddress? = nil) -> IPAddress? {
+        guard let source = destination.localSource, source.isGlobalUnicast else { return nil }
+        if source == current { return source }
+        let links = Self.hostLinks
+        if links.contains(where: { $0.addresses.contains(source.description) && !$0.floating.contains(source) }) {
+            return source
+        }
+        // The kernel takes an address of Martlet's if the route's link has none, or only one of a smaller scope.
+        return Self.first(destination.family, on: links.filter(\.isUp), outside: [])
+    }
+
+    /// The links that no cluster has made, in the kernel's order.
+    private static var hostLinks: [HostLinks.Link] {
+        let links = (try? HostLinks())?.links ?? [:]
+        return links.filter { name, _ in !["martlet", "mtunnel", "mnodes"].contains(where: name.hasPrefix) }
+            .values.sorted { $0.index < $1.index }
+    }
+
+    private static func first(_ family: IPFamily, on links: [HostLinks.Link], outside ranges: [CIDR]) -> IPAddress? {
+        links.flatMap(\.lasting).first { address in
+            address.family == family && address.isGlobalUnicast && !ranges.contains { $0.contains(address) }
+        }
     }
 }

@@ -32,7 +32,7 @@ struct NodeComponents: Sendable {
     var clock: any WallClock { self.registration.clock }
     var logger: Logger { self.registration.logger }
 
-    /// Runs the components until the node's address or pod CIDR changes. Containers keep running after that.
+    /// Runs the components until the node's pod CIDR changes. Containers keep running after that.
     func run(didBecomeReady: @escaping @Sendable () -> Void) async throws {
         guard self.options.isMultiNode else { return try await self.serve(didBecomeReady) }
         var node = self

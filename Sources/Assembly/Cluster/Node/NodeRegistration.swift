@@ -23,7 +23,7 @@ struct NodeRegistration: Sendable {
     let annotations: @Sendable () -> [String: String]
 
     /// Makes the Node if there is none; waits for the control plane as long as it takes.
-    /// - Returns: the options with the node's pod CIDR and its present address.
+    /// - Returns: the options with the node's pod CIDR.
     func register() async throws -> ClusterOptions {
         var options = self.options
         var pause = Duration.milliseconds(10)
@@ -33,8 +33,6 @@ struct NodeRegistration: Sendable {
                 let node = try await self.node()
                 try await self.mark(node)
                 options.assignedPodRanges = self.podRanges(of: node)
-                options.nodeAddress = self.detectedAddress ?? options.nodeAddress
-                options.secondNodeAddress = self.secondAddress
                 if !options.assignedPodRanges.isEmpty || !self.needsRange { return options }
             } catch {
                 reason = "\(error)"
@@ -45,18 +43,12 @@ struct NodeRegistration: Sendable {
         }
     }
 
-    /// Keeps the label and the annotations; throws once the node's address or pod CIDR is no longer as registered.
+    /// Keeps the label and the annotations; throws once the node's pod CIDR is no longer as registered.
     func keep(as registered: ClusterOptions) async throws {
         let informers = SharedInformers(self.client, logger: self.logger)
         let key = ObjectKey(name: registered.nodeName)
         let nodes = try informers.informer(CoreV1.Node.self, named: key)
         try await informers.run(passingEvery: NodeComponents.followInterval) {
-            if let address = self.detectedAddress, address != registered.nodeAddress {
-                throw BootstrapError(.notReady, "the node's IP has changed to \(address)")
-            }
-            if let address = self.secondAddress, address != registered.secondNodeAddress {
-                throw BootstrapError(.notReady, "the node's second IP has changed to \(address)")
-            }
             guard let node = nodes.get(key) else { return }
             let ranges = self.podRanges(of: node)
             if self.needsRange, !ranges.isEmpty, ranges != registered.assignedPodRanges {
@@ -88,16 +80,6 @@ struct NodeRegistration: Sendable {
     /// False if no Martlet component uses the pod CIDR, as when a CNI provider manages addresses by itself.
     private var needsRange: Bool { !self.options.hasExternalNetwork || !self.options.skippedPhases.contains(.proxy) }
 
-    /// The address from which a worker reaches the control plane now; nil if it is fixed or there is no network.
-    private var detectedAddress: String? {
-        guard self.options.isWorker, !self.options.isNodeAddressFixed else { return nil }
-        return self.options.endpoint.flatMap(self.options.address(towards:))
-    }
-
-    private var secondAddress: IPAddress? {
-        self.options.isSecondNodeAddressFixed ? self.options.secondNodeAddress : self.options.detectedSecondAddress
-    }
-
     /// The node's pod CIDRs in the order of the cluster's families; none unless it has one of each.
     private func podRanges(of node: CoreV1.Node) -> [CIDR] {
         let assigned = node.spec.podCIDRs.compactMap(CIDR.init(network:))
@@ -113,8 +95,7 @@ struct NodeRegistration: Sendable {
             node = self.options.marks.tainting(self.options.marks.labelling(node))
             if self.options.hasCloudProvider {
                 // The kubelet will find that the Node exists, and is not allowed to add the taint then.
-                let addresses = [self.detectedAddress ?? self.options.nodeAddress, self.secondAddress?.description]
-                node.awaitCloudProvider(providedIPs: FamilyList.text(addresses.compactMap(\.self)))
+                node.awaitCloudProvider(providedIPs: FamilyList.text(self.options.nodeAddresses))
             }
             return try await self.client.create(node)
         }

@@ -5,7 +5,8 @@ internal import Proxy
 
 /// Creates the pods' bridge in the cases where it must exist before the first pod; the CNI plugin then takes it over.
 /// One case is a machine without a network, where the pods' gateway is the node's address for the API server and DNS.
-/// The other is IPv6, which a bridge that the plugin creates does not pass for two seconds.
+/// Another is a machine without a default route, which needs one to the Services. The last is IPv6, which a bridge that
+/// the plugin creates does not pass for two seconds.
 struct PodBridge {
     let options: ClusterOptions
 
@@ -17,7 +18,8 @@ struct PodBridge {
         guard self.options.role == .single || !self.options.assignedPodRanges.isEmpty else { return }
         for (range, services) in zip(self.options.nodePodRanges, self.options.serviceRanges) {
             guard let gateway = range.address(at: 1) else { continue }
-            let hasNetwork = self.options.nodeAddresses.contains { $0.family == range.family && $0 != gateway }
+            let hasAddress = self.options.nodeAddresses.contains { $0.family == range.family && $0 != gateway }
+            let hasNetwork = hasAddress && services.address(at: 1)?.localSource != nil
             if hasNetwork, range.family == .ipv4 { continue }
             // Packets to Services need a route before the proxy's rules can redirect them.
             let routes = hasNetwork ? [] : [services]

@@ -13,9 +13,12 @@ struct PortPlan {
     let ports: [Port]
     /// The pods' gateway. A machine without another address gets it only later, from `PodBridge`.
     private let gateway: String
+    private let addressRemedy: String
 
     init(_ options: ClusterOptions) {
         self.gateway = options.podGateway
+        let exists = DirectoryMarker.read(in: options.dataDirectory)?.flags["--node-ip"] == options.flags["--node-ip"]
+        self.addressRemedy = exists ? options.lostAddressRemedy : "choose one that `ip address` shows, or leave it out"
         var ports: [Port] = []
         if !options.inheritsListener {
             ports.append(Port(flag: "--secure-port", host: options.anyAddress, port: options.securePort))
@@ -49,15 +52,16 @@ struct PortPlan {
         var flags: [Int: String] = [:]
         for port in self.ports {
             if let other = flags.updateValue(port.flag, forKey: port.port) {
-                problems.append("\(other) and \(port.flag) are both \(port.port)")
+                problems.append("\(other) and \(port.flag) are both \(port.port): choose another for one of them")
                 continue
             }
             let found = port.transports.compactMap { problem($0, port.host, port.port) }.first
             switch found {
             case nil, .foreignAddress(self.gateway)?: break
             case .taken?: problems.append("\(found?.description ?? ""): end it, or choose another with \(port.flag)")
-            case .foreignAddress(let host)?: problems.append("--node-ip: \(host) is not an address of this machine")
-            case let other?: problems.append("\(port.flag): \(other)")
+            case .foreignAddress(let host)?:
+                problems.append("--node-ip: \(host) is not an address of this machine: \(self.addressRemedy)")
+            case let other?: problems.append("\(port.flag): \(other): choose another port")
             }
         }
         return problems

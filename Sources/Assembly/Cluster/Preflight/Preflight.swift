@@ -18,7 +18,7 @@ struct Preflight {
         case kernel = "SystemVerification"
         case ports = "Port"
         case diskSpace = "DiskSpace"
-        case leftovers = "Leftovers"
+        case ranges = "AddressRanges"
         case nameResolution = "NameResolution"
         case virtualIP = "VirtualIP"
         case clock = "Clock"
@@ -30,6 +30,8 @@ struct Preflight {
     var found: [Check: [String]] = [:]
     /// True if the cluster on this machine is about to be replaced, so that its flags do not count.
     var replacesCluster = false
+    /// True if the machine is about to join a cluster, whose ranges it cannot choose.
+    var isJoining = false
 
     /// Runs the checks before anything is written, and then claims the cluster's directories.
     func checkAndClaim() async throws {
@@ -67,24 +69,15 @@ struct Preflight {
         if let address = self.options.virtualIP, let problem = await VirtualIPHolder.problem(of: address) {
             self.found[.virtualIP] = [problem]
         }
-        guard !self.options.hasExternalNetwork else { return }
-        let own = [self.options.bridgeName, self.options.tunnelName]
-        for (name, link) in try HostLinks().links.sorted(by: { $0.key < $1.key }) where !own.contains(name) {
-            for (flag, range) in self.options.ranges
-            where link.addresses.compactMap({ IPAddress($0) }).contains(where: range.contains) {
-                self.found[.leftovers, default: []].append(
-                    "the link \(name) has an address in \(flag) \(range): if another cluster left it, run "
-                        + "`ip link delete \(name)`; else choose another range"
-                )
-            }
-        }
     }
 
     /// The problems that the checks would find on any machine.
     var settingProblems: [String] { self.nameProblems + PortPlan(self.options).problems { _, _, _ in nil } }
 
     private var nameProblems: [String] {
-        NameRules.dnsSubdomain(self.options.nodeName).map { "--node-name \(self.options.nodeName): \($0)" }
+        NameRules.dnsSubdomain(self.options.nodeName).map {
+            "--node-name \(self.options.nodeName): \($0). Choose a name such as --node-name node-1"
+        }
     }
 
     /// Returns a problem if the data directory is on an overlay file system, such as the root of a CI container. The
@@ -125,7 +118,9 @@ struct Preflight {
         case .diskSpace:
             guard !self.options.isWorker, self.options.externalStore == nil else { return [] }
             return [try StoreRoom(path: layout.store).problem()].compactMap(\.self)
-        case .leftovers, .nameResolution, .virtualIP, .clock, .versionSkew: return []
+        // A restored cluster has the ranges of its backup.
+        case .ranges: return self.replacesCluster ? [] : try self.options.rangeProblems(isJoining: self.isJoining)
+        case .nameResolution, .virtualIP, .clock, .versionSkew: return []
         }
     }
 
@@ -134,7 +129,7 @@ struct Preflight {
             _ = try await NftClient().tables()
             return []
         } catch {
-            return ["services need nftables: \(error)"]
+            return ["services need nftables (\(error)): install the package nftables, and run `modprobe nf_tables`"]
         }
     }
 
@@ -151,14 +146,16 @@ struct Preflight {
     }
 
     private static func kernelProblems(_ mounts: MountTable) -> [String] {
-        var problems = KernelSettings.fixed()
+        var problems = KernelSettings.fixed().map { "\($0): run `mount -o remount,rw /proc/sys`" }
         if !mounts.entries.contains(where: { $0.type == "cgroup" || $0.type == "cgroup2" }) {
-            problems.append("no cgroups are mounted at /sys/fs/cgroup")
+            problems.append("no cgroups are mounted at /sys/fs/cgroup: run `mount -t cgroup2 none /sys/fs/cgroup`")
         }
         if !CurrentProcess.mayMount {
             problems.append("mounting is not permitted: a cluster in a container needs a privileged container")
         } else if !Self.hasOverlays {
-            problems.append("the kernel has no overlayfs, which container root filesystems need")
+            problems.append(
+                "the kernel has no overlayfs, which containers need: boot one that has it, as Debian's does"
+            )
         }
         return problems
     }
@@ -193,7 +190,9 @@ extension Preflight {
             while !Files.exists(place), place != "/" { place = Files.parent(place) }
             let free = try LinuxSystemCalls().usage(ofFileSystemAt: place).availableBytes
             guard free < Self.bytesMin else { return nil }
-            return "the disk of \(self.path) is full: \(free >> 20) MiB are free, and \(Self.bytesMin >> 20) are needed"
+            return
+                "the disk of \(self.path) is full: \(free >> 20) MiB are free, and \(Self.bytesMin >> 20) are needed. "
+                + "Free some space, or choose another --data-dir"
         }
     }
 }

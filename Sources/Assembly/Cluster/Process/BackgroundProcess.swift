@@ -17,10 +17,9 @@ struct BackgroundProcess {
     var program: String?
     /// The API server's socket, for the new process to take over.
     var listener: Descriptor?
-    /// Timeout for the cluster to become ready.
-    var timeout = Duration.seconds(120)
-    /// True if a process that is not ready by then is killed; else it goes on trying.
-    var killsOnTimeout = false
+    /// The time after which a process that is not ready is killed. Without one, the wait lasts as long as the start
+    /// makes progress, and the process goes on trying afterwards.
+    var timeout: Duration?
 
     /// - Parameter arguments: those of `martlet up`, without the program's name.
     func start(_ arguments: [String]) async throws {
@@ -29,29 +28,43 @@ struct BackgroundProcess {
         try reading.setNonblocking(true)
         let child = try self.spawn(arguments, report: writing)
         let clock = SystemWallClock()
-        let deadline = clock.steady() + self.timeout
+        let begin = clock.steady()
+        var progress = StartProgress(now: begin)
         while !ReadyReport.hasArrived(in: reading) {
-            for line in follower.newLines() { self.console.line(line) }
+            for line in follower.newLines() {
+                self.console.line(line)
+                progress.read(line, now: clock.steady())
+            }
             var status: Int32 = 0
             if waitpid(child, &status, WNOHANG) == child {
                 for line in follower.newLines() { self.console.line(line) }
-                throw BootstrapError(.process, "the cluster exited during startup; its log is \(self.layout.logFile)")
+                throw BootstrapError(
+                    .process,
+                    "the cluster exited during startup: mend the error above, and run this command again. Its log "
+                        + "is \(self.layout.logFile)"
+                )
             }
-            guard clock.steady() < deadline else {
-                if self.killsOnTimeout {
-                    kill(-child, SIGKILL)
-                    waitpid(child, &status, 0)
-                    throw BootstrapError(.notReady, "it was not ready after \(self.timeout)")
-                }
+            if let timeout = self.timeout, clock.steady() - begin >= timeout {
+                kill(-child, SIGKILL)
+                waitpid(child, &status, 0)
+                throw BootstrapError(.notReady, "it was not ready after \(timeout)")
+            }
+            if self.timeout == nil, progress.isStuck(now: clock.steady(), isBusy: { Self.isMachineBusy }) {
                 throw BootstrapError(
                     .notReady,
-                    "the cluster is not ready after \(self.timeout); process \(child) still tries, "
-                        + "and its log is \(self.layout.logFile)"
+                    "the node is not ready after \(self.console.elapsed), and waits for \(progress.awaited). "
+                        + "Process \(child) goes on trying: \(StartProgress.whereToLook)"
                 )
             }
             try await clock.sleep(for: Self.pollInterval)
         }
         for line in follower.newLines() { self.console.line(line) }
+    }
+
+    /// True if more tasks want to run, or wait for a disk, than the machine has processors.
+    private static var isMachineBusy: Bool {
+        let load = Files.line("/proc/loadavg")?.split(separator: " ").first.flatMap { Double($0) } ?? 0
+        return load > Double(sysconf(Int32(_SC_NPROCESSORS_ONLN)))
     }
 
     /// Starts the process with the pipe to report through.
@@ -98,7 +111,7 @@ struct BackgroundProcess {
         let own = Files.linkTarget(Program.ownPath).flatMap { Files.exists($0) ? $0 : nil } ?? Program.ownPath
         let result = posix_spawn(&child, self.program ?? own, &actions, &attributes, pointers, environ)
         guard result == 0 else {
-            throw BootstrapError(.process, "start a process: \(String(cString: strerror(result)))")
+            throw SyscallError(call: "posix_spawn", object: self.program ?? own, errno: result)
         }
         try lock?.record(holder: child)
         return child

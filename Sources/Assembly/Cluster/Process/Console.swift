@@ -5,6 +5,9 @@ internal import Synchronization
 /// Prints messages and timed steps to the terminal, one whole line at a time. State: `Mutex`.
 package final class Console: Sendable {
     private static let clock = SystemWallClock()
+    /// The time after which a step says that it is still running.
+    private static let slowTime = Duration.seconds(30)
+    private static let nameWidth = 28
 
     private let start = Console.clock.steady()
     private let lock = Mutex(())
@@ -17,6 +20,12 @@ package final class Console: Sendable {
     /// Runs a step, and says how long it took.
     package func step<Result>(_ name: String, _ body: () async throws -> Result) async throws -> Result {
         let begin = Self.clock.steady()
+        // The task is unstructured because `body` cannot be sent to a child task.
+        let reminder = Task {
+            try await Self.clock.sleep(for: Self.slowTime)
+            self.line("  … \(Self.padded(name)) is taking long")
+        }
+        defer { reminder.cancel() }
         do {
             let result = try await body()
             self.line("  ✓ \(Self.padded(name)) \(Self.text(Self.clock.steady() - begin))")
@@ -27,6 +36,13 @@ package final class Console: Sendable {
             self.line("  ✗ \(Self.padded(name)) \(error)")
             throw error
         }
+    }
+
+    /// Reads a line in which a step says that it is slow or has succeeded; nil for any other line.
+    static func step(in line: String) -> (name: String, isSlow: Bool)? {
+        guard line.hasPrefix("  … ") || line.hasPrefix("  ✓ ") else { return nil }
+        let words = line.dropFirst(4).prefix(Self.nameWidth).split(separator: " ")
+        return (words.joined(separator: " "), line.hasPrefix("  … "))
     }
 
     /// Writes a line.
@@ -51,7 +67,7 @@ package final class Console: Sendable {
     }
 
     private static func padded(_ name: String) -> String {
-        name + String(repeating: " ", count: max(0, 28 - name.count))
+        name + String(repeating: " ", count: max(0, Self.nameWidth - name.count))
     }
 
     private static func text(_ duration: Duration) -> String {

@@ -29,20 +29,23 @@ struct ForegroundCluster {
         SystemCgroup.join(self.options.systemCgroupName)
         let role = self.options.isWorker ? "worker" : self.options.role == .single ? "cluster" : "control plane"
         self.console.line("Starting a \(role) on \(self.options.nodeName) (\(self.options.nodeAddress))")
-        for remark in self.configuration.remarks { self.console.line("Note: \(remark)") }
+        for remark in self.configuration.choices + self.configuration.remarks { self.console.line("Note: \(remark)") }
         self.options.backupSchedule?.warnOfUnusableKey(on: self.console)
         let board = try ProcessBoard()
         // The clock is created before the forks, so that the timers of all processes fire together.
         let clock = CoalescingClock.system
-        var (options, listener) = (self.options, self.listener)
-        try ProcessSupervisor(options, board: board, logger: self.logger).run { role in
+        var (isFirst, listener) = (true, self.listener)
+        let supervisor = ProcessSupervisor(self.options, board: board, logger: self.logger)
+        try supervisor.run { role in
+            var options = supervisor.options
+            if !isFirst { options.forcesNewCluster = false }
             if let listener { InheritedListeners.add(descriptor: listener, port: options.securePort) }
             let process = NodeProcess(role: role, board: board, console: self.console, logger: self.logger)
             AsyncMain.run { [options] in try await process.run(options, clock: clock) }
         } didFork: { _ in
             // The listener and --force-new-cluster apply only to the first API server process, which is forked first.
             if let number = listener.take() { close(number) }
-            options.forcesNewCluster = false
+            isFirst = false
         } didBecomeReady: {
             self.announceReadiness()
         }

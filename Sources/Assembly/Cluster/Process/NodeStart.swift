@@ -38,6 +38,7 @@ package struct NodeStart {
     package func run(_ configuration: ClusterConfiguration) throws {
         var configuration = configuration
         try configuration.assume(configuration.savedRole)
+        try configuration.avoidHostNetworks()
         var options = try configuration.options()
         options.forcesNewCluster = self.forceNewCluster
         do {
@@ -59,6 +60,7 @@ package struct NodeStart {
             throw ValidationError("--force-new-cluster needs a control plane with the built-in store")
         }
         try options.checkCanRestart()
+        try options.checkKeepsMemberAddress()
     }
 
     private func start(_ options: ClusterOptions, _ configuration: ClusterConfiguration) throws {

@@ -24,7 +24,11 @@ struct ProcessLock {
         while flock(number, LOCK_EX | LOCK_NB) != 0 {
             // If a shared lock succeeds, the conflict was only with `holder(path:)`, which unlocks at once.
             guard flock(number, LOCK_SH | LOCK_NB) == 0 else {
-                throw BootstrapError(.process, "another process has begun to run this cluster")
+                throw BootstrapError(
+                    .process,
+                    "another process has begun to run this cluster: `martlet up --detach` waits for it, and "
+                        + "`martlet stop` ends it"
+                )
             }
             flock(number, LOCK_UN)
             sched_yield()

@@ -60,7 +60,7 @@ struct RunningCluster {
             guard ProcessLock.holder(path: layout.pidFile) != nil else { return false }
             guard problem.mayPass, clock.steady() < deadline else {
                 let state = "the cluster is running (process \(self.process)), but is not ready: \(problem.text)"
-                throw BootstrapError(.notReady, "\(state); its log is \(layout.logFile)")
+                throw BootstrapError(.notReady, "\(state); \(StartProgress.whereToLook)")
             }
             try await clock.sleep(for: Self.pollInterval)
         }

@@ -21,6 +21,8 @@ final class ProcessBoard: Sendable {
 
         func didStart() { self.readiness.write(["ready"]) }
 
+        fileprivate func forgetStart() { self.readiness.write([]) }
+
         /// The start time and last failure of each of the process's components, by name.
         var lives: [String: ComponentLife] {
             var (fields, lives) = (self.components.read()[...], [String: ComponentLife]())
@@ -78,6 +80,13 @@ final class ProcessBoard: Sendable {
             for (name, life) in self[role].lives { health.append((name, failure ?? life.failure(now: now))) }
         }
         return health.sorted { $0.name < $1.name }
+    }
+
+    /// Makes the processes wait for the API server's certificates and readiness again, as they do at the first start.
+    /// Call it only while none of them runs.
+    func forgetAPIServer() {
+        self.keys.write([])
+        self.api.forgetStart()
     }
 
     var hasUnannouncedCrashes: Bool { self.crashes.read() != self.announcedCrashes.read() }

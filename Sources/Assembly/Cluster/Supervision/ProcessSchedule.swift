@@ -22,10 +22,16 @@ struct ProcessSchedule {
     /// and there may be many objects to get through.
     private static let suspectPauseMax = Duration.seconds(2)
 
+    /// The time that processes have to end before a planned restart. They would wait much longer for clients at an
+    /// address that is gone.
+    private static let restartTime = Duration.seconds(2)
+
     /// The start time and last failure of each process, by the name of its role.
     private(set) var lives: [String: ComponentLife] = [:]
     /// The supervisor's exit status and the time at which it kills what is left; nil unless the node is stopping.
     private(set) var stop: (status: Int32, deadline: Instant)?
+    /// The processes that are ending so as to start anew together, and the time at which those left are killed.
+    private(set) var restart: (roles: [ProcessRole], deadline: Instant)?
     /// True until the node has been ready.
     var isStarting = true
     private var due: [ProcessRole: Instant]
@@ -36,7 +42,7 @@ struct ProcessSchedule {
 
     /// The time of the next start, or of the deadline for stopping if that is still to come.
     func nextWake(now: Instant) -> Instant? {
-        self.stop.flatMap { $0.deadline > now ? $0.deadline : nil } ?? self.due.values.min()
+        (self.stop?.deadline ?? self.restart?.deadline).flatMap { $0 > now ? $0 : nil } ?? self.due.values.min()
     }
 
     /// The processes to start now, which count as running from here on.
@@ -51,8 +57,9 @@ struct ProcessSchedule {
 
     /// Records that a process has ended. An error exit during startup stops the node, because the user who started it
     /// can fix the cause. A crash never stops the node: its cause may be an object that only the API server can remove.
-    /// - Returns: the pause before its restart; nil if the node is stopping.
+    /// - Returns: the pause before its restart; nil if it was asked to end.
     mutating func ended(_ role: ProcessRole, _ end: End, now: Instant) -> Duration? {
+        guard self.restart?.roles.contains(role) != true else { return nil }
         if case .exit(let status) = end, status != 0, self.isStarting { self.beginStop(status: status, now: now) }
         guard self.stop == nil else { return nil }
         var pause = self.lives[role.rawValue, default: ComponentLife()].ended(
@@ -62,6 +69,18 @@ struct ProcessSchedule {
         if case .signal(_, hasSuspect: true) = end { pause = min(pause, Self.suspectPauseMax) }
         self.due[role] = now + pause
         return pause
+    }
+
+    /// Begins a planned restart. The ends of these processes are no failures, and none starts before `finishRestart`.
+    mutating func beginRestart(of roles: [ProcessRole], now: Instant) {
+        for role in roles { self.due[role] = nil }
+        self.restart = (roles, now + Self.restartTime)
+    }
+
+    /// Lets the processes of a planned restart start. Call it when all of them have ended.
+    mutating func finishRestart(now: Instant) {
+        for role in self.restart?.roles ?? [] where self.stop == nil { self.due[role] = now }
+        self.restart = nil
     }
 
     /// Stops the node, unless it is stopping already.

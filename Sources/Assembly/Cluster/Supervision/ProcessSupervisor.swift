@@ -6,8 +6,8 @@ internal import Linux
 internal import Logging
 
 /// The parent of a node's processes: it forks them, restarts those that end or hang, and writes their crash reports.
-/// It reads no object and opens no socket, so that nothing in the cluster can end it. If it is killed, the kernel kills
-/// them.
+/// It reads no object and talks only to the kernel, so that nothing in the cluster can end it. If it is killed, the
+/// kernel kills them.
 ///
 /// State: confined to the only thread of its process (see `ForkedProcess`).
 final class ProcessSupervisor {
@@ -20,6 +20,7 @@ final class ProcessSupervisor {
 
     private let roles: [ProcessRole]
     private let board: ProcessBoard
+    private let network: NetworkFollower
     private let crashes: CrashDirectory
     private let log: LogRotation
     private let logger: Logger
@@ -31,6 +32,7 @@ final class ProcessSupervisor {
     private var reporters: Set<Int32> = []
 
     init(_ options: ClusterOptions, board: ProcessBoard, logger: Logger) {
+        self.network = NetworkFollower(options, now: self.clock.steady(), logger: logger)
         let layout = ClusterLayout(options)
         self.roles = ProcessRole.all(for: options)
         self.board = board
@@ -39,6 +41,9 @@ final class ProcessSupervisor {
         self.logger = logger.of("supervisor")
         self.schedule = ProcessSchedule(roles: self.roles, now: self.clock.steady())
     }
+
+    /// The options for a process that starts now, which have the node's present addresses.
+    var options: ClusterOptions { self.network.options }
 
     /// Tells the supervisor, from one of its processes, that this process has finished its start.
     static func announceStart(of role: ProcessRole, on board: ProcessBoard) {
@@ -73,6 +78,7 @@ final class ProcessSupervisor {
             }
             while let exit = try reaper.nextExit() { self.ended(exit) }
             self.killHungProcesses()
+            if self.schedule.stop == nil { self.followNetwork() }
             if let stop = self.schedule.stop {
                 self.stopAll(byForce: self.clock.steady() >= stop.deadline)
             } else if self.schedule.isStarting, self.isReady {
@@ -90,7 +96,10 @@ final class ProcessSupervisor {
 
     private func wait(for reaper: Reaper) throws {
         let now = self.clock.steady()
-        let longest = min(LogRotation.interval, Watchdog.interval)
+        var longest = min(LogRotation.interval, Watchdog.interval)
+        if self.schedule.stop == nil, self.schedule.restart == nil {
+            longest = min(longest, self.network.nextLook - now)
+        }
         let pause = min(longest, self.schedule.nextWake(now: now).map { $0 - now } ?? longest)
         var poller = Poller()
         _ = poller.add(reaper.descriptor, for: .reading)
@@ -123,11 +132,28 @@ final class ProcessSupervisor {
         }
     }
 
-    private func stopAll(byForce: Bool) {
-        for (pid, process) in self.running where byForce || !process.wasAskedToStop {
+    /// Restarts the processes when the node's addresses change.
+    private func followNetwork() {
+        let now = self.clock.steady()
+        if self.schedule.restart == nil, case let roles = self.network.look(now: now), !roles.isEmpty {
+            self.schedule.beginRestart(of: roles, now: now)
+        }
+        guard let (roles, deadline) = self.schedule.restart else { return }
+        self.stop(roles, byForce: now >= deadline)
+        guard !self.running.values.contains(where: { roles.contains($0.role) }) else { return }
+        if roles.contains(.api) { self.board.forgetAPIServer() }
+        self.schedule.finishRestart(now: now)
+    }
+
+    private func stop(_ roles: [ProcessRole], byForce: Bool) {
+        for (pid, process) in self.running where roles.contains(process.role) && (byForce || !process.wasAskedToStop) {
             kill(pid, byForce ? Signal.kill : Signal.terminate)
             self.running[pid]?.wasAskedToStop = true
         }
+    }
+
+    private func stopAll(byForce: Bool) {
+        self.stop(self.roles, byForce: byForce)
         for pid in self.reporters where byForce { kill(pid, Signal.kill) }
     }
 
@@ -138,7 +164,7 @@ final class ProcessSupervisor {
         guard exit.status > 128 else { return self.restart(process.role, after: .exit(status: exit.status)) }
         let (signal, evidence) = (exit.status - 128, process.recorder.evidence())
         let isStopSignal = [Signal.terminate, Signal.interrupt, Signal.kill].contains(signal)
-        if isStopSignal, self.schedule.stop != nil { return }
+        if isStopSignal, self.schedule.stop != nil || process.wasAskedToStop { return }
         let report = CrashReport(
             role: process.role,
             pid: exit.pid,

@@ -93,7 +93,7 @@ package struct NodeUpgrade {
         try Files.makeRestricted(self.layout.beforeUpgrade)
         let former = try self.keepRunningProgram()
         var next = BackgroundProcess(layout: self.layout, console: console, program: self.program)
-        (next.timeout, next.killsOnTimeout) = (timeout, true)
+        next.timeout = timeout
         if !self.options.isWorker {
             _ = try await console.step("backup") {
                 let store = try StoreMembership(self.options, logger: self.logger)

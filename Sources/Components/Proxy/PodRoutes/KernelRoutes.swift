@@ -5,6 +5,9 @@ internal import Linux
 
 /// The pod routes that the kernel has now, read by rtnetlink(7): a check that finds nothing wrong starts no process.
 package struct KernelRoutes {
+    /// The protocol number of the routes to other nodes' pods.
+    package static let podRouteProtocol = RoutePlan.routeProtocol
+
     private(set) var plan = RoutePlan()
     /// The networks that the machine reaches without a router.
     private(set) var connected: [CIDR] = []
