@@ -1,5 +1,4 @@
 internal import CLinux
-internal import Glibc
 internal import Linux
 
 /// Manages an nftables table in the kernel, which others may also change. Confined to the task that owns it.
@@ -107,7 +106,7 @@ package struct KernelTable {
     private mutating func apply(_ elements: NftBatch, to table: NftTable, flushing flushed: [String]) throws {
         let messages = elements.messages(for: table, flushing: flushed)
         let before = try self.generation()
-        try self.submit(messages)
+        try self.openChannel().submit(messages)
         TransactionQueue.shared.record(from: before, to: try self.generation())
         self.bulk.checksum &+= elements.checksum
         self.bulk.count += elements.additions.count - elements.removals.count
@@ -169,21 +168,15 @@ package struct KernelTable {
         return true
     }
 
-    /// The ruleset's generation: a number that grows with every transaction, whoever makes it.
     private mutating func generation() throws(SyscallError) -> UInt32 {
-        let answers = try self.submit(Netlink.message(type: NftRequest.generation.type, body: [0, 0, 0, 0]))
-        // The ID is in network byte order, as are all numbers of nftables.
-        guard let id = answers.first.flatMap({ NetlinkAttributes($0.dropFirst(4)).value(NFTA_GEN_ID) }), id.count == 4
-        else {
-            throw SyscallError(call: "recv", object: "nftables generation", errno: EPROTO)
-        }
-        return id.reduce(0) { $0 << 8 | UInt32($1) }
+        try NftRequest.generation(on: self.openChannel())
     }
 
-    @discardableResult
-    private mutating func submit(_ messages: [UInt8]) throws(SyscallError) -> [ArraySlice<UInt8>] {
-        if self.channel == nil { self.channel = try Netlink.Channel(.netfilter) }
-        return try self.channel?.submit(messages) ?? []
+    private mutating func openChannel() throws(SyscallError) -> Netlink.Channel {
+        if let channel = self.channel { return channel }
+        let channel = try Netlink.Channel(.netfilter)
+        self.channel = channel
+        return channel
     }
 
     /// Returns a hash of the table with its chains, its rules and the elements that `nft` wrote.

@@ -1,4 +1,5 @@
 internal import CLinux
+internal import Glibc
 internal import Linux
 
 /// A message type of nftables: `nf_tables_msg_types` in `linux/netfilter/nf_tables.h`.
@@ -34,6 +35,17 @@ enum NftRequest {
         // Every kind of object has its table's name in the attribute with this number.
         let body = header + Netlink.attribute(NFTA_TABLE_NAME, table.name)
         return body + (collection.map { Netlink.attribute(NFTA_SET_ELEM_LIST_SET, $0) } ?? [])
+    }
+
+    /// Returns the ruleset's generation: a number that grows with every transaction, whoever makes it.
+    static func generation(on channel: Netlink.Channel) throws(SyscallError) -> UInt32 {
+        let answers = try channel.submit(Netlink.message(type: Self.generation.type, body: [0, 0, 0, 0]))
+        // The ID is in network byte order, as are all numbers of nftables.
+        guard let id = answers.first.flatMap({ NetlinkAttributes($0.dropFirst(4)).value(NFTA_GEN_ID) }), id.count == 4
+        else {
+            throw SyscallError(call: "recv", object: "nftables generation", errno: EPROTO)
+        }
+        return id.reduce(0) { $0 << 8 | UInt32($1) }
     }
 
     /// The objects of this kind in a table, or the table itself; none if there is no such table.

@@ -6,7 +6,7 @@ internal import Core
 /// and port to a picker, which draws a slot at random, and another from there to the endpoint.
 struct ServiceRules: Hashable, Sendable {
     /// The mark of packets that leave with the node's own address; the bit that kube-proxy uses as well.
-    private static let masqueradeMark = "0x4000"
+    static let masqueradeMark = "0x4000"
     private static let masquerading = "meta mark set meta mark | \(Self.masqueradeMark)"
 
     /// The table's name. Each cluster has its own table.

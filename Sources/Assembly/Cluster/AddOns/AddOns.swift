@@ -8,6 +8,7 @@ struct AddOns: Hashable, Sendable {
         @OptionGroup(title: "Volumes") var volumes: VolumesAddOn.Flags
         @OptionGroup(title: "Ingress") var ingress: IngressAddOn.Flags
         @OptionGroup(title: "Load balancers") var balancer: BalancerAddOn.Flags
+        @OptionGroup(title: "Firewall") var firewall: FirewallAddOn.Flags
 
         /// Returns the checked settings. Throws `BootstrapError` for a value that does not fit the other options.
         func addOns(in options: ClusterOptions) throws -> AddOns {
@@ -15,7 +16,8 @@ struct AddOns: Hashable, Sendable {
                 dns: self.dns.addOn(in: options),
                 volumes: self.volumes.addOn,
                 ingress: self.ingress.addOn(),
-                balancer: self.balancer.addOn(in: options)
+                balancer: self.balancer.addOn(in: options),
+                firewall: self.firewall.addOn
             )
         }
     }
@@ -24,8 +26,9 @@ struct AddOns: Hashable, Sendable {
     var volumes = VolumesAddOn()
     var ingress = IngressAddOn()
     var balancer = BalancerAddOn()
+    var firewall = FirewallAddOn()
 
-    var all: [any AddOn] { [self.dns, self.volumes, self.ingress, self.balancer] }
+    var all: [any AddOn] { [self.dns, self.volumes, self.ingress, self.balancer, self.firewall] }
 
     /// The keys of all add-ons in the configuration file.
     static var settings: [Setting] { Self().all.flatMap { type(of: $0).settings } }

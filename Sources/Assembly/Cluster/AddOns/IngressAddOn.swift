@@ -131,7 +131,7 @@ struct IngressAddOn: AddOn {
     }
 
     /// The node's HAProxy, whether it runs or not.
-    private static func haproxy(_ options: ClusterOptions) -> HAProxyProcess {
+    static func haproxy(_ options: ClusterOptions) -> HAProxyProcess {
         HAProxyProcess(directory: "\(options.stateDirectory)/ingress", cgroup: Self.cgroupName(options))
     }
 

@@ -63,7 +63,8 @@ package struct ClusterInfo {
                     error.handshakeProblem == .untrustedCertificate
                     ? "check this machine's clock, and use a new line from `martlet token create "
                         + "--print-join-command` with the address in it, since the CA may have been rotated"
-                    : "check the address, the firewall, and that `martlet init` has run there"
+                    : "check the address, and that `martlet init` has run there. "
+                        + HostFirewall.remoteAdvice(port: endpoint.port)
                 let cause = error.dialingText
                 throw BootstrapError(.notReady, "no connection to the API server at \(endpoint) (\(cause)): \(remedy)")
             }

@@ -75,6 +75,7 @@ package struct NodeJoin {
         let problems = try await ServerGreeting(from: endpoint, logger: logger).problems(asControlPlane: key != nil)
         let preflight = Preflight(options: options, found: problems, isJoining: true)
         guard try await self.kubeadm.begin(preflight, configuration, console: console) else { return }
+        if let advice = try? HostFirewall.examine(options).advice { console.line(advice) }
         let layout = ClusterLayout(options)
         try await ProcessLock(path: layout.pidFile).holding {
             // From here on `martlet up` makes no new cluster on this machine.

@@ -249,6 +249,11 @@ package struct LocalCluster: Sendable {
         }
         try await ip.run(["-batch", "-"], input: addresses.joined() + "link set \(self.bridge) up\n")
         try await NftClient().apply(self.rules)
+        try await self.options.addOns.firewall.admitLocalNodes(
+            self.options,
+            bridge: self.bridge,
+            networks: self.shape.networks
+        )
     }
 
     private var rules: String {

@@ -6,6 +6,8 @@ internal import Proxy
 /// Each line has a setting's path, a space and its value. The record is in the state directory, so a reboot removes it,
 /// and also resets the kernel's settings.
 struct KernelSettingsRecord {
+    private static let noForwarding = "/proc/sys/net/ipv4/ip_forward 0"
+
     let path: String
 
     /// Notes the settings as they are, unless an earlier start of the cluster did.
@@ -17,10 +19,26 @@ struct KernelSettingsRecord {
         try Files.replace(self.path, with: Array(lines.joined().utf8))
     }
 
-    /// Restores the settings that have changed, unless another cluster on the machine still needs them.
+    /// True if the machine did not forward IPv4 before the cluster made it.
+    var hadNoForwarding: Bool { self.lines.contains(Self.noForwarding[...]) }
+
+    /// Notes that IPv4 forwarding is no longer the cluster's alone.
+    func forgetForwarding() throws {
+        let lines = self.lines.filter { $0 != Self.noForwarding }.map { "\($0)\n" }
+        try Files.replace(self.path, with: Array(lines.joined().utf8))
+    }
+
+    private var lines: [Substring] { Files.line(self.path)?.split(separator: "\n") ?? [] }
+
+    /// Restores the settings that have changed, unless another cluster on the machine or Docker still needs them.
     func restore() async throws {
-        guard let text = Files.line(self.path), try await !Self.hasOtherCluster() else { return }
-        for line in text.split(separator: "\n") {
+        guard Files.exists(self.path), try await !Self.hasOtherCluster() else { return }
+        let survey = try FirewallSurvey.read()
+        // A Docker that started after the cluster has found these set, and sets them only when it starts.
+        let dockers =
+            (survey.hasDocker(.ipv4) ? ["/ip_forward ", "-call-iptables "] : [])
+            + (survey.hasDocker(.ipv6) ? ["/ipv6/", "-call-ip6tables "] : [])
+        for line in self.lines where !dockers.contains(where: { line.contains($0) }) {
             let parts = line.split(separator: " ", maxSplits: 1).map(String.init)
             // The setting of a link no longer exists if the link was deleted.
             guard parts.count == 2, let value = Files.line(parts[0]), value != parts[1] else { continue }

@@ -1,5 +1,5 @@
 internal import Core
-internal import Linux
+package import Linux
 
 /// HAProxy in master-worker mode, as a daemon that outlives this process and is found again by its directory.
 package struct HAProxyProcess: Sendable {
@@ -22,6 +22,18 @@ package struct HAProxyProcess: Sendable {
 
     /// The path of the program; nil where it is not installed.
     static var program: String? { ["/usr/sbin/haproxy", "/usr/local/sbin/haproxy"].first(where: Files.exists) }
+
+    /// The version of the installed configuration; nil if there is none.
+    package var configurationVersion: FileVersion? { FileVersion(of: self.configurationPath) }
+
+    /// The TCP ports at which the installed configuration listens.
+    package var ports: Set<Int> {
+        let prefix = "bind 0.0.0.0:"
+        let lines = (Files.line(self.configurationPath) ?? "").split(separator: "\n").map { $0.drop { $0 == " " } }
+        return Set(
+            lines.filter { $0.hasPrefix(prefix) }.compactMap { Int($0.trimmingPrefix(prefix).prefix { $0 != " " }) }
+        )
+    }
 
     /// Kills HAProxy and removes its files, which hold private keys.
     package func stop() async throws {

@@ -29,6 +29,15 @@ package struct PodRouter: Sendable {
             return link.map { $0.mtu - self.overheadBytes - more }
         }
 
+        /// The UDP port at which a node receives the tunnel's packets; nil if there is no tunnel.
+        var tunnelPort: Int? {
+            switch self {
+            case .routes, .external: nil
+            case .auto, .vxlan: PodRouter.vxlanPort
+            case .wireguard: RoutePlan.wireGuardPort
+            }
+        }
+
         private var overheadBytes: Int {
             switch self {
             case .routes, .external: 0

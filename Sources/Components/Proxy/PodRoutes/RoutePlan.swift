@@ -18,7 +18,7 @@ struct RoutePlan: Hashable, Sendable {
         var podRanges: [CIDR]
     }
 
-    private static let wireGuardPort = 51820
+    static let wireGuardPort = 51820
     /// Marks Martlet's routes (`ip route show proto 77`); no routing daemon has this number.
     static let routeProtocol: UInt8 = 77
 

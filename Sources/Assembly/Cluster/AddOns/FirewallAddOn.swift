@@ -1,0 +1,145 @@
+internal import ArgumentParser
+internal import Core
+internal import Ingress
+internal import KubernetesAPI
+internal import KubernetesClient
+internal import Linux
+internal import Logging
+internal import Proxy
+
+/// Lets the cluster's own traffic through the firewalls that other programs keep on the machine.
+struct FirewallAddOn: AddOn {
+    /// The flag that switches it off.
+    struct Flags: ParsableArguments {
+        @Option(help: "Let the cluster's own traffic through the machine's firewalls, such as ufw: true or false.")
+        var manageFirewall = true
+
+        var addOn: FirewallAddOn { FirewallAddOn(isEnabled: self.manageFirewall) }
+    }
+
+    static let settings = Setting.section(.node, [("networking.manageFirewall", "manage-firewall", .flag)])
+
+    var isEnabled = true
+
+    var flags: [String: String?] { ["--manage-firewall": self.isEnabled ? nil : "false"] }
+
+    func components(on node: NodeComponents) async -> [NodeComponents.Component] {
+        guard !self.isEnabled else { return [("firewall", { try await Self.run(on: node) })] }
+        let logger = node.logger.of("firewall")
+        await ControlPlaneNode.attempt(logger) {
+            try await self.removeFromHost(node.options)
+            let names = try HostFirewall.examine(node.options).names.joined(separator: ", ")
+            guard !names.isEmpty else { return }
+            logger.notice("found a firewall, and left it alone as configured", metadata: [LogKey.name: "\(names)"])
+        }
+        return []
+    }
+
+    func removeFromHost(_ options: ClusterOptions) async throws {
+        var keeper = try Self.silentKeeper(options)
+        try await keeper.keep(nil)
+        try await FirewalldPolicy(options: options).remove(from: keeper.survey())
+    }
+
+    /// Lets the traffic of local nodes through, once: their machine has no process that could keep the rules.
+    func admitLocalNodes(_ options: ClusterOptions, bridge: String, networks: [CIDR]) async throws {
+        var keeper = try Self.silentKeeper(options)
+        let traffic = self.isEnabled ? FirewallTraffic(bridge: bridge, podRanges: networks) : nil
+        try await keeper.keep(traffic)
+    }
+
+    private static func silentKeeper(_ options: ClusterOptions) throws -> FirewallKeeper {
+        let logger = Logger(label: "firewall") { _ in SwiftLogNoOpLogHandler() }
+        return try FirewallKeeper(cluster: options.tableName, families: [.ipv4, .ipv6], logger: logger)
+    }
+
+    private static func run(on node: NodeComponents) async throws {
+        var passes = try FirewallPasses(node)
+        // The other nodes are watched only on a machine that has a firewall.
+        while !node.options.isMultiNode || !passes.findsFirewall() {
+            await passes.run(nodes: [])
+            try await node.clock.tick(every: NodeComponents.followInterval)
+        }
+        let informers = SharedInformers(try node.client(.proxy), logger: passes.logger)
+        let nodes = try informers.informer(CoreV1.Node.self)
+        try await informers.run(passingEvery: NodeComponents.followInterval) { await passes.run(nodes: nodes.list()) }
+    }
+}
+
+/// The work on a node's firewalls that is repeated, with what one pass remembers for the next.
+private struct FirewallPasses {
+    let logger: Logger
+    private let options: ClusterOptions
+    private var keeper: FirewallKeeper
+    private var ingress: (version: FileVersion?, ports: Set<Int>) = (nil, [])
+    /// The firewalls as they were when the work that depends on nothing else was last done.
+    private var handled: FirewallSurvey?
+    private var advice: String?
+
+    init(_ node: NodeComponents) throws {
+        (self.options, self.logger) = (node.options, node.logger.of("firewall"))
+        self.keeper = try FirewallKeeper(
+            cluster: node.options.tableName,
+            families: node.options.families,
+            logger: self.logger
+        )
+    }
+
+    mutating func findsFirewall() -> Bool { (try? self.keeper.survey().names.isEmpty) == false }
+
+    mutating func run(nodes: [CoreV1.Node]) async {
+        do {
+            let survey = try self.keeper.survey()
+            if survey != self.handled {
+                self.handled = survey
+                await ControlPlaneNode.attempt(self.logger) { [self] in try await self.handOverForwarding(survey) }
+                await ControlPlaneNode.attempt(self.logger) { [self] in try self.keepPolicy(survey) }
+                let advice = HostFirewall(survey, options: self.options).advice
+                if let advice, advice != self.advice { self.logger.notice("\(advice)") }
+                self.advice = advice
+            }
+            let traffic = survey.isEmpty ? nil : self.traffic(nodes: nodes)
+            try await self.keeper.keep(traffic, addresses: self.options.nodeAddresses)
+        } catch  where !Task.isCancelled {
+            self.logger.error("failed to open the firewall for the cluster", metadata: [LogKey.error: "\(error)"])
+        } catch {}
+    }
+
+    private func keepPolicy(_ survey: FirewallSurvey) throws {
+        let policy = FirewalldPolicy(options: self.options)
+        guard survey.hasFirewalld, try policy.write() else { return }
+        self.logger.notice("added a policy to firewalld's configuration", metadata: [LogKey.path: "\(policy.path)"])
+    }
+
+    /// Does what Docker would have done, had it been the first to enable forwarding. That is done once, so that an
+    /// administrator can undo it as on any other machine.
+    private func handOverForwarding(_ survey: FirewallSurvey) async throws {
+        let record = KernelSettingsRecord(path: ClusterLayout(self.options).kernelSettings)
+        guard survey.hasDocker(.ipv4), record.hadNoForwarding else { return }
+        // Both `ip-forward` and `ip-forward-no-drop` tell Docker to leave the policy alone.
+        if Files.line("/etc/docker/daemon.json")?.contains("\"ip-forward") != true,
+            try await survey.closeDockersForwarding()
+        {
+            self.logger.notice("set the policy of FORWARD to DROP, as Docker does when it enables forwarding itself")
+        }
+        try record.forgetForwarding()
+    }
+
+    private mutating func traffic(nodes: [CoreV1.Node]) -> FirewallTraffic {
+        let options = self.options
+        let haproxy = IngressAddOn.haproxy(options)
+        let version = haproxy.configurationVersion
+        if version != self.ingress.version { self.ingress = (version, haproxy.ports) }
+        var traffic = FirewallTraffic(bridge: options.bridgeName, podRanges: options.podRanges)
+        traffic.serviceRanges = options.serviceRanges
+        if !options.hasExternalNetwork { traffic.nodePodRanges = options.nodePodRanges }
+        traffic.publishedPorts = self.ingress.ports
+        traffic.podPorts = Set([options.kubeletPort] + (options.isWorker ? [] : [options.securePort]))
+        traffic.loopbackPorts = Set(PortPlan(options).ports.map(\.port) + [options.securePort])
+        guard options.isMultiNode else { return traffic }
+        (traffic.tunnel, traffic.backend) = (options.tunnelName, options.networkBackend)
+        traffic.nodePorts = [options.kubeletPort]
+        traffic.admit(nodes)
+        return traffic
+    }
+}

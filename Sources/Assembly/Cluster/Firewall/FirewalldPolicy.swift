@@ -1,0 +1,54 @@
+internal import Core
+internal import Linux
+internal import Proxy
+
+/// The cluster's policy in firewalld's permanent configuration. With it, the pods' traffic passes from the moment that
+/// firewalld has loaded its rules, even while Martlet is down.
+///
+/// Martlet never reloads firewalld, since that would discard the administrator's runtime rules. Until the next reload,
+/// the rule that `FirewallKeeper` adds does the same work. A zone would conflict with any other that names the bridge.
+struct FirewalldPolicy {
+    private static let directory = "/etc/firewalld/policies"
+
+    let options: ClusterOptions
+
+    /// A policy's name has 18 bytes at most, and must differ from those of the zones.
+    private var name: String { self.options.suffix.isEmpty ? "martlet-pods" : "pods" + self.options.suffix }
+
+    var path: String { "\(Self.directory)/\(self.name).xml" }
+
+    /// The file's content. A positive priority puts the policy after the zones' own rules.
+    var text: String {
+        let rules = zip(self.options.podRanges, self.options.nodePodRanges).flatMap { all, own in
+            let inward = "<source address=\"\(all.masked)\"/><destination address=\"\(own.masked)\"/>"
+            return (["<source address=\"\(own.masked)\"/>"] + (self.options.isMultiNode ? [inward] : [])).map {
+                "  <rule family=\"\(own.family == .ipv4 ? "ipv4" : "ipv6")\">\($0)<accept/></rule>\n"
+            }
+        }
+        return """
+            <?xml version="1.0" encoding="utf-8"?>
+            <policy target="CONTINUE" priority="30000">
+              <description>Forwards the traffic of Martlet's pods. Martlet writes and removes this file.</description>
+              <ingress-zone name="ANY"/>
+              <egress-zone name="ANY"/>
+            \(rules.joined())</policy>
+
+            """
+    }
+
+    /// Writes the file, and returns false if there was nothing to do.
+    func write() throws -> Bool {
+        let bytes = Array(self.text.utf8)
+        guard !self.options.hasExternalNetwork, Files.exists(Self.directory), (try? Files.read(self.path)) != bytes
+        else { return false }
+        try Files.replace(self.path, with: bytes)
+        return true
+    }
+
+    /// Removes the file, and takes the policy out of force if firewalld has loaded it.
+    func remove(from survey: FirewallSurvey) async throws {
+        if Files.exists(self.path) { try Files.remove(self.path) }
+        guard survey.hasChain(containing: "_" + self.name) else { return }
+        try await Program("firewall-cmd")?.run(["--policy", self.name, "--remove-ingress-zone", "ANY"])
+    }
+}
