@@ -161,6 +161,7 @@ let package = Package(
         // Layer 3: drivers
         library(.drivers, "Linux", ["CLinux", "Core"]),
         library(.drivers, "Signals"),
+        library(.drivers, "Logs", ["Core", "Linux", logging]),
         library(.drivers, "Identity", ["Core", "Documents", crypto, x509, jwt]),
         library(
             .drivers,
@@ -176,18 +177,21 @@ let package = Package(
             "Store",
             [
                 "CCrypt", "Core", "Documents", "Wire", "Raft", "MVCC", "Identity", "Transport", "RPC", "Storage", nio,
-                crypto, jwt, logging, deque,
+                crypto, jwt, "Logs", logging, deque,
             ]
         ),
         library(
             .platform,
             "KubernetesClient",
-            ["Core", "Documents", "Wire", "KubernetesAPI", "Streams", "Identity", "Transport", nio, logging, hashTrees]
+            [
+                "Core", "Documents", "Wire", "KubernetesAPI", "Streams", "Identity", "Transport", nio, "Logs", logging,
+                hashTrees,
+            ]
         ),
         library(
             .platform,
             "ControllerRuntime",
-            ["Core", "Documents", "Wire", "KubernetesAPI", "RPC", "KubernetesClient", logging]
+            ["Core", "Documents", "Wire", "KubernetesAPI", "RPC", "KubernetesClient", "Logs", logging]
         ),
         // Layer 5: components
         library(
@@ -195,7 +199,7 @@ let package = Package(
             "APIServer",
             [
                 "Core", "Documents", "CEL", "Wire", "KubernetesAPI", "APIRules", "Streams", "Linux", "Identity",
-                "Transport", "RPC", "Store", nio, crypto, cryptoExtras, logging,
+                "Transport", "RPC", "Store", nio, crypto, cryptoExtras, "Logs", logging,
             ]
         ),
         library(
@@ -203,7 +207,7 @@ let package = Package(
             "Scheduler",
             [
                 "Core", "Documents", "Wire", "KubernetesAPI", "APIRules", "Identity", "Transport", "KubernetesClient",
-                nio, logging, deque, heap,
+                nio, "Logs", logging, deque, heap,
             ]
         ),
         library(
@@ -219,7 +223,7 @@ let package = Package(
             "Kubelet",
             [
                 "Core", "Documents", "Wire", "KubernetesAPI", "APIRules", "Linux", "Identity", "Transport", "RPC",
-                "KubernetesClient", nio, nioPosix, logging,
+                "KubernetesClient", nio, nioPosix, "Logs", logging,
             ]
         ),
         library(
@@ -236,7 +240,7 @@ let package = Package(
             "Proxy",
             [
                 "CLinux", "Core", "Documents", "Wire", "KubernetesAPI", "Linux", "Transport", "KubernetesClient", nio,
-                logging,
+                "Logs", logging,
             ]
         ),
         library(
@@ -244,13 +248,16 @@ let package = Package(
             "DNS",
             [
                 "Core", "Wire", "KubernetesAPI", "DNSMessages", "Linux", "Transport", "KubernetesClient", nio, nioPosix,
-                logging,
+                "Logs", logging,
             ]
         ),
         library(
             .components,
             "Balancer",
-            ["Core", "Documents", "Wire", "KubernetesAPI", "Linux", "KubernetesClient", "ControllerRuntime", logging]
+            [
+                "Core", "Documents", "Wire", "KubernetesAPI", "Linux", "KubernetesClient", "ControllerRuntime", "Logs",
+                logging,
+            ]
         ),
         library(
             .components,
@@ -262,7 +269,7 @@ let package = Package(
             "Ingress",
             [
                 "Core", "Documents", "Wire", "KubernetesAPI", "Linux", "Identity", "KubernetesClient",
-                "ControllerRuntime", nio, nioPosix, x509, logging,
+                "ControllerRuntime", nio, nioPosix, x509, "Logs", logging,
             ]
         ),
         library(.components, "LocalVolumes", ["Core", "Wire", "Linux", "Transport", "RPC", nioPosix, logging]),
@@ -273,7 +280,8 @@ let package = Package(
             [
                 "Core", "Documents", "Wire", "KubernetesAPI", "DNSMessages", "Linux", "Signals", "Identity",
                 "Transport", "RPC", "Archives", "Store", "KubernetesClient", "APIServer", "Scheduler", "Controllers",
-                "Kubelet", "Runtime", "Proxy", "DNS", "Ingress", "LocalVolumes", "Balancer", nio, arguments, logging,
+                "Kubelet", "Runtime", "Proxy", "DNS", "Ingress", "LocalVolumes", "Balancer", nio, arguments, "Logs",
+                logging,
                 crypto, cryptoExtras, "CCrash",
             ]
         ),
@@ -283,7 +291,7 @@ let package = Package(
             [
                 "Core", "Documents", "KubernetesAPI", "DNSMessages", "Linux", "Identity", "Transport", "Store",
                 "KubernetesClient", "APIServer", "Scheduler", "Controllers", "Kubelet", "Runtime", "Proxy", "DNS",
-                "CloudProvider", "Cluster", arguments, logging,
+                "CloudProvider", "Cluster", arguments, "Logs", logging,
             ]
         ),
         library(
@@ -351,6 +359,7 @@ let package = Package(
         tests("MVCCTests", ["Core", "MVCC", "TestSupport"], resources: [.copy("Transcripts")]),
         tests("DNSMessagesTests", ["Core", "DNSMessages", "TestSupport"], resources: [.copy("Transcripts")]),
         tests("LinuxTests", ["CLinux", "Linux"]),
+        tests("LogsTests", ["Core", "Logs", logging]),
         tests("IdentityTests", ["Core", "Identity"]),
         tests(
             "TransportTests",

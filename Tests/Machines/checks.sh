@@ -241,10 +241,23 @@ END
     wg show mtunnel transfer | awk '$2 > 0 && $3 > 0 { used = 1 } END { exit !used }'
 }
 
+logs_a_failed_pull() {
+    mctl apply -f - <<END
+apiVersion: v1
+kind: Pod
+metadata: {name: typo}
+spec: {containers: [{name: typo, image: "127.0.0.1:1/nope:1"}]}
+END
+    eventually shows_the_failed_pull
+    mctl delete pod typo
+    journalctl --unit martlet --priority warning --output cat | grep 'failed to pull image'
+}
+shows_the_failed_pull() { martlet logs kubelet | grep 'Z warning kubelet: failed to pull image object=default/typo/typo'; }
+
 describe_machine() {
     timeout 30 mctl get nodes,pods -o wide || true
     journalctl --unit martlet --lines 40 --no-pager
-    tail -n 40 /run/martlet/martlet.log
+    tail -n 40 /var/log/martlet/martlet.log
 }
 
 set -x

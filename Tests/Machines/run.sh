@@ -73,7 +73,9 @@ for unit in martlet nftables; do check "pods survive a restart of $unit" on one 
 check "systemd-networkd restarts, and leaves Martlet's links alone" on one is_left_alone_by_networkd
 check "pods survive an upgrade" on one upgrades
 check "pods survive reinstalling" on one reinstalls
+check "a failed pull is logged as a warning" on one logs_a_failed_pull
 require "pods and data are back after a reboot" reboots
+check "martlet logs shows it after the reboot" on one shows_the_failed_pull
 require "pods and data are back after a power cut" loses_power
 check "apt purge leaves only the volumes" on one purges
 check "apt purge unloads the AppArmor profile" on one unloads_the_profile

@@ -16,7 +16,7 @@ enum ModuleMap {
         ],
         ["Core", "Documents", "CEL", "Wire", "KubernetesAPI", "APIRules"],
         ["HTTP2", "Streams", "Raft", "MVCC", "DNSMessages"],
-        ["Linux", "Signals", "Identity", "Transport", "RPC", "Archives", "Storage"],
+        ["Linux", "Signals", "Logs", "Identity", "Transport", "RPC", "Archives", "Storage"],
         ["Store", "KubernetesClient", "ControllerRuntime"],
         [
             "APIServer", "Scheduler", "Controllers", "Kubelet", "Runtime", "Shim", "Proxy", "DNS", "LocalVolumes",

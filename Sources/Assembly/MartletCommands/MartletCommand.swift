@@ -1,5 +1,7 @@
 package import ArgumentParser
 internal import Cluster
+internal import Logging
+internal import Logs
 
 /// `martlet`: Kubernetes in one binary.
 package struct MartletCommand: AsyncParsableCommand {
@@ -19,7 +21,7 @@ package struct MartletCommand: AsyncParsableCommand {
                 name: "Cluster",
                 subcommands: [
                     UpCommand.self, StopCommand.self, ResetCommand.self, ConfigCommand.self, KubeconfigCommand.self,
-                    ImageCommand.self,
+                    ImageCommand.self, LogsCommand.self,
                 ]
             ),
             CommandGroup(
@@ -52,6 +54,7 @@ package struct MartletCommand: AsyncParsableCommand {
 
     /// Runs the command line and exits. `martlet up` starts before the process has a second thread.
     package static func start() -> Never {
+        LoggingSystem.bootstrap { LogSink().logger(component: $0).handler }
         guard CommandLine.arguments.dropFirst().first == UpCommand.configuration.commandName else {
             AsyncMain.run { await Self.main() }
         }

@@ -4,6 +4,7 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Linux
 internal import Logging
+internal import Logs
 internal import Wire
 
 /// Takes part in the election for the pool's addresses, and holds and announces those that this node wins.
@@ -28,8 +29,6 @@ struct AddressSpeaker {
     private var eligible: Set<IPAddress> = []
     private var held: [IPAddress: (floating: FloatingAddress, renewedAt: Instant)] = [:]
     private var refusedUntil: [IPAddress: Instant] = [:]
-    /// The last failure of the link, which is not logged again.
-    private var failure: String?
 
     init(_ context: BalancerContext) throws {
         self.context = context
@@ -54,8 +53,7 @@ struct AddressSpeaker {
             try await self.takePart()
             return .atOnce
         } catch {
-            if self.failure != "\(error)" { self.log("failed to use the node's link", error) }
-            self.failure = "\(error)"
+            self.context.agent.logger.failed(to: "use the node's link", cause: error, level: .error, patience: .zero)
             return .afterPause(Self.retryDelay)
         }
     }
@@ -78,6 +76,7 @@ struct AddressSpeaker {
                 guard let frame = try socket.receive() else { break }
                 if let heartbeat = AddressClaims(frame: frame) { heard.append(heartbeat) }
             }
+            self.context.agent.logger.succeeded(to: "use the node's link")
             let now = clock.steady()
             self.refusedUntil = self.refusedUntil.filter { $0.value > now }
             let eligible = self.eligible.subtracting(self.refusedUntil.keys)
@@ -119,13 +118,20 @@ struct AddressSpeaker {
                 if isAnnounced { try? floating.announce(by: socket) }
                 self.held[address] = (floating, now)
                 guard former == nil else { continue }
+                self.context.agent.logger.succeeded(to: "hold a load balancer's address", "\(address)")
                 self.context.agent.logger.info(
                     "holding a load balancer's address",
                     metadata: [LogKey.name: "\(address)"]
                 )
             } catch {
                 self.refusedUntil[address] = now + Self.refusalTime
-                self.log("failed to hold a load balancer's address", "\(address): \(error)")
+                self.context.agent.logger.failed(
+                    to: "hold a load balancer's address",
+                    "\(address)",
+                    cause: error,
+                    level: .error,
+                    patience: .zero
+                )
             }
         }
     }
@@ -136,9 +142,5 @@ struct AddressSpeaker {
             throw SyscallError(call: "find the link of", object: address, errno: ErrorNumber.noEntry)
         }
         return link
-    }
-
-    private func log(_ message: Logger.Message, _ error: Any) {
-        self.context.agent.logger.error(message, metadata: [LogKey.error: "\(error)"])
     }
 }

@@ -5,6 +5,7 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Linux
 internal import Logging
+internal import Logs
 internal import Wire
 
 /// Reports in the Node's annotation which load balancer ports this machine uses itself. The controller gives a Service
@@ -28,9 +29,10 @@ struct PortReporter {
         let ports = self.usage.answer(for: wanted, listening: Set(listening), now: agent.clock.steady())
         do {
             try await self.report(ports)
+            agent.logger.succeeded(to: "report the node's ports")
             if wanted.isEmpty { return .done }
         } catch {
-            agent.logger.debug("failed to report the node's ports", metadata: [LogKey.error: "\(error)"])
+            agent.logger.failed(to: "report the node's ports", cause: error)
         }
         return .atTick(every: Self.interval)
     }

@@ -170,7 +170,7 @@ package struct ControllerManager: Sendable {
             logger: self.configuration.logger
         )
         var logger = self.configuration.logger
-        logger[metadataKey: LogKey.component] = "\(type(of: controller).name)"
+        logger[metadataKey: "controller"] = "\(type(of: controller).name)"
         let runner = ControllerRunner(
             controller,
             client: client,

@@ -40,7 +40,8 @@ package struct DNSServer: Sendable {
             forwarder: Forwarder(
                 resolver: ResolverFile(path: self.configuration.resolverPath),
                 ignoring: Set(ignored),
-                clock: self.clock
+                clock: self.clock,
+                logger: self.logger
             )
         )
         let permission = QueryPermission(QueryPermission.loopback + self.configuration.clients)

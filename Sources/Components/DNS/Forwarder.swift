@@ -1,5 +1,7 @@
 internal import Core
 internal import DNSMessages
+internal import Logging
+internal import Logs
 internal import NIOCore
 internal import NIOPosix
 internal import Synchronization
@@ -27,12 +29,19 @@ final class Forwarder: Sendable {
     private static let disgrace = Duration.seconds(30)
 
     let clock: any WallClock
+    private let logger: Logger?
     private let resolver: ResolverFile
     private let ignored: Set<UpstreamServer>
     private let failures = Mutex<[UpstreamServer: Instant]>([:])
 
     /// - Parameter ignored: servers that are never queried, because they would forward back to this one.
-    init(resolver: ResolverFile, ignoring ignored: Set<UpstreamServer> = [], clock: any WallClock) {
+    init(
+        resolver: ResolverFile,
+        ignoring ignored: Set<UpstreamServer> = [],
+        clock: any WallClock,
+        logger: Logger? = nil
+    ) {
+        self.logger = logger
         self.resolver = resolver
         self.ignored = ignored
         self.clock = clock
@@ -47,8 +56,12 @@ final class Forwarder: Sendable {
             }
             guard let bytes, let message = try? DNSMessage(bytes: bytes), message.questions.count == 1 else {
                 self.failures.withLock { $0[server] = start }
+                let cause =
+                    bytes == nil ? "it refused, or did not answer in \(Self.timeout)" : "its answer is malformed"
+                self.logger?.failed(to: "query upstream name server", "\(server)", cause: cause)
                 continue
             }
+            self.logger?.succeeded(to: "query upstream name server", "\(server)")
             let duration = self.clock.steady() - start
             return Response(message: message, isAuthentic: bytes[3] & 0x20 != 0, server: server, duration: duration)
         }

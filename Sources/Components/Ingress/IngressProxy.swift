@@ -4,6 +4,7 @@ internal import KubernetesAPI
 package import KubernetesClient
 internal import Linux
 package import Logging
+internal import Logs
 internal import Synchronization
 internal import Wire
 
@@ -112,8 +113,9 @@ package struct IngressProxy: Sendable {
                         try await self.client.get(CoreV1.Secret.self, namespace: PublishedTable.namespace, name: $0)
                     }
                     published = (secret.metadata.resourceVersion, table)
+                    self.logger.succeeded(to: "read the routing table")
                 } catch {
-                    self.logger.warning("failed to read the routing table", metadata: [LogKey.error: "\(error)"])
+                    self.logger.failed(to: "read the routing table", cause: error)
                 }
             }
             do {
@@ -136,13 +138,17 @@ package struct IngressProxy: Sendable {
             }
             problems += driver.omissions
             for problem in problems where !reported.contains(problem) { self.report(problem, to: events) }
+            if problems.isEmpty {
+                self.logger.succeeded(to: "serve all routes")
+            } else {
+                self.logger.failed(to: "serve all routes", cause: problems.joined(separator: "; "), patience: .zero)
+            }
             reported = problems
             return .atTick(every: Self.checkInterval)
         }
     }
 
     private func report(_ problem: String, to events: EventRecorder) {
-        self.logger.warning("failed to serve all routes", metadata: [LogKey.error: "\(problem)"])
         // The reference has the form that the kubelet uses for its Node.
         let node = CoreV1.ObjectReference(node: self.nodeName)
         events.record(node, .warning, reason: "FailedToServeIngress", message: problem)

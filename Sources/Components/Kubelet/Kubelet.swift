@@ -3,6 +3,7 @@ internal import KubernetesAPI
 package import KubernetesClient
 internal import Linux
 package import Logging
+internal import Logs
 internal import RPC
 internal import Transport
 internal import Wire
@@ -94,9 +95,11 @@ package final class Kubelet: Sendable {
         var delay = Duration.milliseconds(50)
         while !Task.isCancelled {
             do throws(CRIError) {
-                return try await cri.version()
+                let version = try await cri.version()
+                self.logger.succeeded(to: "reach the container runtime")
+                return version
             } catch {
-                self.logger.debug("waiting for the container runtime", metadata: [LogKey.error: "\(error)"])
+                self.logger.failed(to: "reach the container runtime", cause: error)
                 try? await self.clock.sleep(for: delay)
                 delay = min(delay * 2, .seconds(5))
             }

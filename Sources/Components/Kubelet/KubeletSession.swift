@@ -161,8 +161,7 @@ final class KubeletSession: Sendable {
                     cluster: self.cluster?.api
                 )
                 // Static pods must be known before the orphan cleaner runs, or it would remove them.
-                var complaints: Set<String> = []
-                await source.scan(&complaints)
+                await source.scan()
                 group.addPart("static pods") { await source.run() }
             }
             if let cluster = self.cluster { try self.connect(cluster, port: port, in: &group) }

@@ -2,6 +2,7 @@ package import Core
 internal import KubernetesAPI
 package import KubernetesClient
 package import Logging
+internal import Logs
 internal import Synchronization
 internal import Wire
 
@@ -161,13 +162,14 @@ package final class ServiceProxy: Sendable {
                 self.sweep(&kept)
                 if didSync { try await self.clock.sleep(for: min(self.clock.steady() - start, Self.pauseMax)) }
                 try self.check(&kept)
+                self.logger.succeeded(to: "sync nftables rules")
                 retryDelay = Self.retryDelay.first
                 if kept.kernel.isKnown, kept.maps != nil {
                     await self.wakeup.wait(orTickEvery: Self.checkInterval, on: self.clock)
                 }
             } catch {
                 try Task.checkCancellation()
-                self.logger.error("failed to sync nftables rules", metadata: ["error": "\(error)"])
+                self.logger.failed(to: "sync nftables rules", cause: error, level: .error, patience: .zero)
                 self.queue { $0.status.failures += 1 }
                 try await self.clock.sleep(for: retryDelay)
                 retryDelay = min(retryDelay * 2, Self.retryDelay.last)

@@ -3,6 +3,7 @@ internal import Documents
 internal import KubernetesAPI
 package import KubernetesClient
 package import Logging
+internal import Logs
 internal import Synchronization
 internal import Wire
 
@@ -263,12 +264,18 @@ package final class Scheduler: Sendable {
     private func bind(_ pod: ScheduledPod, to node: String, _ extenders: Extenders) async {
         do {
             if try await !extenders.bind(pod, to: node) { try await self.createBinding(of: pod, to: node) }
+            self.configuration.logger.succeeded(to: "bind pod", "\(pod.key)")
             let message = "Successfully assigned \(pod.key) to \(node)"
             self.recorder(for: pod)?.record(pod.pod, .normal, reason: "Scheduled", message: message)
         } catch {
             guard !Task.isCancelled else { return }
             let isGone = (error as? StatusError)?.isNotFound ?? false
             let message = error is ExtenderError ? "\(error)" : "running Bind plugin \"DefaultBinder\": \(error)"
+            if isGone {
+                self.configuration.logger.ceased(to: "bind pod", "\(pod.key)")
+            } else {
+                self.configuration.logger.failed(to: "bind pod", "\(pod.key)", cause: message)
+            }
             self.update { $0.bindingFailed(of: pod, message: isGone ? nil : message, now: $1) }
         }
     }
@@ -321,11 +328,13 @@ package final class Scheduler: Sendable {
     }
 
     private func deallocate(_ claim: ResourceV1beta1.ResourceClaim) async {
+        let name = "\(claim.metadata.namespace)/\(claim.metadata.name)"
         do {
             try await self.configuration.client.updateStatus(claim)
+            self.configuration.logger.succeeded(to: "deallocate ResourceClaim", name)
         } catch {
             // The pod's next attempt sees the claim as it is then.
-            self.configuration.logger.debug("failed to deallocate ResourceClaim", metadata: [LogKey.error: "\(error)"])
+            self.configuration.logger.failed(to: "deallocate ResourceClaim", name, cause: error)
         }
     }
 
@@ -402,12 +411,10 @@ package final class Scheduler: Sendable {
             } catch let error as StatusError where error.isConflict {
                 try await write(over: client.get(CoreV1.Pod.self, namespace: pod.key.namespace, name: pod.key.name))
             }
+            self.configuration.logger.succeeded(to: "update PodScheduled condition", "\(pod.key)")
         } catch {
             // The pod has gone meanwhile, or the next attempt will say so.
-            self.configuration.logger.debug(
-                "failed to update PodScheduled condition",
-                metadata: [LogKey.pod: "\(pod.key.name)", LogKey.error: "\(error)"]
-            )
+            self.configuration.logger.failed(to: "update PodScheduled condition", "\(pod.key)", cause: error)
         }
     }
 }

@@ -2,6 +2,7 @@ internal import Core
 internal import KubernetesAPI
 package import KubernetesClient
 package import Logging
+internal import Logs
 internal import Synchronization
 internal import Wire
 
@@ -103,16 +104,20 @@ package final class ControllerRunner<C: Controller>: Sendable {
         self.report(decision, on: key)
         do {
             try await self.execute(decision)
+            if decision.warning == nil { self.logger.succeeded(to: "reconcile", "\(key)") }
             self.finish(key, decidedAt: now, requeueAt: decision.requeueAt, failed: false)
         } catch {
-            if !Task.isCancelled {
-                self.logger.debug(
-                    "reconcile failed, requeuing",
-                    metadata: [LogKey.name: "\(key)", LogKey.error: "\(error)"]
-                )
-            }
+            self.logger.failed(to: "reconcile", "\(key)", cause: error, patience: Self.patience(with: error, decision))
             self.finish(key, decidedAt: now, requeueAt: decision.requeueAt, failed: true)
         }
+    }
+
+    /// The time for which a key may fail without a line in the log. Stale caches and waiting are part of normal work.
+    private static func patience(with error: any Error, _ decision: Reconciliation) -> Duration {
+        if let wait = error as? WriteExecutor.NotYet, wait.description != decision.failure { return .seconds(300) }
+        guard let status = error as? StatusError else { return .seconds(5) }
+        let isRace = status.isConflict || status.isAlreadyExists || status.isNotFound || status.isNamespaceTerminating
+        return .seconds(isRace ? 300 : 5)
     }
 
     /// Reconciles a key on a snapshot of the informers' caches, outside their lock.
@@ -175,7 +180,7 @@ package final class ControllerRunner<C: Controller>: Sendable {
     private func report(_ decision: Reconciliation, on key: C.Key) {
         for event in decision.events { self.record(event) }
         guard let warning = decision.warning else { return }
-        self.logger.warning("reconcile failed", metadata: [LogKey.name: "\(key)", LogKey.error: "\(warning)"])
+        self.logger.failed(to: "reconcile", "\(key)", cause: warning, patience: .zero)
     }
 
     private func execute(_ decision: Reconciliation) async throws {

@@ -1,6 +1,7 @@
 internal import APIServer
 internal import ArgumentParser
 internal import Core
+internal import Logs
 internal import Proxy
 
 extension ClusterOptions {
@@ -30,6 +31,10 @@ extension ClusterOptions {
         self.marks = try node.marks.marks(isWorker: self.isWorker)
         self.admission = try node.admission.options(defaults: .cluster)
         self.audit = try node.audit.configuration(defaults: .cluster(path: ClusterLayout(self).auditLog))
+        guard let format = LogFormat(rawValue: node.loggingFormat) else {
+            throw BootstrapError(.badOption, "--logging-format \(node.loggingFormat) is neither text nor json")
+        }
+        self.logFormat = format
         self.backupSchedule = try node.backup.schedule()
         if self.isWorker, !self.isNodeAddressFixed {
             self.nodeAddress = self.endpoint.flatMap(self.address(towards:)) ?? self.nodeAddress

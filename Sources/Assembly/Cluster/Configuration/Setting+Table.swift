@@ -24,7 +24,8 @@ extension Setting {
             (.kubelet, "hostname-override", "node-name"), (.kubelet, "register-with-taints", "node-taints"),
         ]
         let same: [(Component, [String])] = [(.apiServer, server), (.kubelet, kubelet), (.controllerManager, manager)]
-        let all = renamed + same.flatMap { component, names in names.map { (component, $0, $0) } }
+        let all =
+            renamed + same.flatMap { component, names in (names + ["logging-format"]).map { (component, $0, $0) } }
         return Dictionary(uniqueKeysWithValues: all.map { ($0.flag($1), "--\($2)") })
     }()
 
@@ -74,6 +75,7 @@ extension Setting {
                 ("kubeconfig", "kubeconfig", .path),
                 ("certificateValiditySeconds", "certificate-validity-seconds", .number),
                 ("ignorePreflightErrors", "ignore-preflight-errors", .list),
+                ("logging.format", "logging-format", .choice(["text", "json"])),
                 ("node.name", "node-name", .text),
                 ("node.ips", "node-ip", .list),
                 ("node.labels", "node-labels", .pairs("=")),

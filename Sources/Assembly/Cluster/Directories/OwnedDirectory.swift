@@ -94,6 +94,7 @@ extension OwnedDirectory {
             names: [
                 "pki", "store", "images", "kubelet", "manifests", "cni", "logs", "audit", "shim", "node-flags",
                 "api-servers", "store-members", "before-upgrade", "nodes", "volumes", "crashes", "user-kubeconfigs",
+                "journal-unit",
                 // The runtime's records, with what containers have written.
                 "sandboxes", "containers",
             ],
@@ -112,7 +113,7 @@ extension OwnedDirectory {
             summary: "the runtime state of its pods and its process",
             names: [
                 "martlet.pid", "martlet.log", "ready", "kernel-settings", "cni", "sample-image", "ingress",
-                "runtime.sock", "runtime.lock", "sandboxes", "containers", "netns", "s", "oci", "nodes",
+                "runtime.sock", "runtime.lock", "sandboxes", "containers", "netns", "s", "oci", "nodes", "log-level",
             ],
             signs: ["martlet.pid", "runtime.lock"],
             prepared: []

@@ -15,6 +15,9 @@ package struct NodeFlags: ParsableArguments {
     )
     var config: String?
 
+    @Option(help: ArgumentHelp("Format of the node's log: text or json.", valueName: "format"))
+    var loggingFormat = "text"
+
     @OptionGroup(title: "Node and cluster") var cluster: ClusterFlags
     @OptionGroup(title: "Labels and taints") var marks: NodeMarks.Flags
     @OptionGroup(title: "Several nodes") var network: MultiNodeFlags

@@ -1,6 +1,7 @@
 internal import Core
 internal import Linux
 internal import Logging
+internal import Logs
 
 /// Holds `--control-plane-vip` on this machine for as long as its store is the Raft leader. That is one machine at a
 /// time, and one that reaches a quorum.
@@ -27,7 +28,6 @@ struct VirtualIPHolder: Sendable {
     func run(logger: Logger, while isLeader: () -> Bool) async {
         var held: FloatingAddress?
         var passes = 0
-        var failure: String?
         repeat {
             do {
                 if isLeader() {
@@ -42,12 +42,9 @@ struct VirtualIPHolder: Sendable {
                     try? held?.release()
                     (held, passes) = (nil, 0)
                 }
-                failure = nil
+                logger.succeeded(to: "hold the virtual IP")
             } catch {
-                if failure != "\(error)" {
-                    logger.error("failed to hold the virtual IP", metadata: [LogKey.error: "\(error)"])
-                }
-                failure = "\(error)"
+                logger.failed(to: "hold the virtual IP", cause: error, level: .error, patience: .zero)
             }
         } while (try? await self.clock.tick(every: Self.interval)) != nil
         try? held?.release()

@@ -3,6 +3,9 @@ internal import Runtime
 
 /// The paths of a cluster's files.
 package struct ClusterLayout: Hashable, Sendable {
+    /// The directory of the log of a node that has the default state directory.
+    static let logDirectory = "/var/log/martlet"
+
     private let dataDirectory: String
     private let stateDirectory: String
 
@@ -50,8 +53,14 @@ package struct ClusterLayout: Hashable, Sendable {
     package var runtimeSocket: String { "\(self.stateDirectory)/runtime.sock" }
     /// The PID file, which the cluster's process holds locked.
     package var pidFile: String { "\(self.stateDirectory)/martlet.pid" }
-    /// The log of a cluster in the background.
-    package var logFile: String { "\(self.stateDirectory)/martlet.log" }
+    /// True for the machine's usual node. Further clusters and local nodes have their logs in their state directories.
+    var hasLogDirectory: Bool { self.stateDirectory == ClusterOptions.defaultStateDirectory }
+    /// The log of a node that systemd does not run.
+    package var logFile: String { "\(self.hasLogDirectory ? Self.logDirectory : self.stateDirectory)/martlet.log" }
+    /// The `LogLevelFile` of the running node.
+    var logLevel: String { "\(self.stateDirectory)/log-level" }
+    /// The systemd unit that last ran the node.
+    var journalUnit: SavedLines { SavedLines(path: "\(self.dataDirectory)/journal-unit") }
     /// The kernel's settings as they were before the cluster.
     package var kernelSettings: String { "\(self.stateDirectory)/kernel-settings" }
     /// The logs of pods.

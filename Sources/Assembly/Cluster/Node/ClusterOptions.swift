@@ -1,6 +1,7 @@
 package import APIServer
 package import Core
 package import KubernetesAPI
+internal import Logs
 internal import Proxy
 
 /// All options of a cluster on one machine. Several clusters can share a machine if their directories and ports differ.
@@ -13,7 +14,7 @@ package struct ClusterOptions: Hashable, Sendable {
 
     /// The directory for persistent data, which must survive a reboot.
     package var dataDirectory = Self.defaultDataDirectory
-    /// The directory for runtime state, which need not survive a reboot: sockets, sandboxes, the log.
+    /// The directory for runtime state, which need not survive a reboot: sockets and sandboxes.
     package var stateDirectory = Self.defaultStateDirectory
     /// The path to which the admin kubeconfig is written.
     package var kubeconfigPath = Self.defaultKubeconfigPath
@@ -71,6 +72,8 @@ package struct ClusterOptions: Hashable, Sendable {
     package var audit: APIServer.AuditConfiguration?
     /// The flags from which these options were parsed, by name. The components' own flags are stored only here.
     var givenFlags: [String: String] = [:]
+    /// The format of the node's log.
+    var logFormat = LogFormat.text
     /// The machine's role in its cluster.
     var role = NodeRole.single
     /// The etcd cluster that takes the place of the built-in store, if any.

@@ -3,6 +3,7 @@ internal import Identity
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Logging
+internal import Logs
 internal import Store
 internal import Wire
 
@@ -20,14 +21,20 @@ extension ControlPlaneNode {
         }
         let interval = self.options.endpoint == nil ? NodeComponents.reconcileInterval : NodeComponents.followInterval
         try await informers.run(passingEvery: interval) {
-            for keep in keepers { await Self.attempt(self.logger, keep) }
+            for (place, keep) in keepers.enumerated() {
+                await Self.attempt(self.logger, task: "objects-\(place)", keep)
+            }
         }
     }
 
     /// Makes the objects that are missing at the start, before the node needs them.
     func installDefaultObjects() async throws {
-        for keep in try self.keepers(nil) { await Self.attempt(self.logger, keep) }
-        for addOn in self.options.addOns.all { await Self.attempt(self.logger) { try await addOn.install(on: self) } }
+        for (place, keep) in try self.keepers(nil).enumerated() {
+            await Self.attempt(self.logger, task: "objects-\(place)", keep)
+        }
+        for addOn in self.options.addOns.all {
+            await Self.attempt(self.logger, task: "\(type(of: addOn))") { try await addOn.install(on: self) }
+        }
     }
 
     /// The passes over the cluster's own objects. They are separate so that one that fails does not hold up the others.
@@ -111,12 +118,16 @@ extension ControlPlaneNode {
     }
 
     /// Runs `body`, and only logs its error, because the next pass tries again.
-    static func attempt(_ logger: Logger, _ body: () async throws -> Void) async {
+    /// The task and the line tell one caller's failures from another's.
+    static func attempt(_ logger: Logger, task: String = #function, line: Int = #line, _ body: () async throws -> Void)
+        async
+    {
+        let task = "\(task):\(line)"
         do {
             try await body()
+            logger.succeeded(to: "reconcile", task)
         } catch {
-            guard !Task.isCancelled else { return }
-            logger.warning("failed to reconcile", metadata: [LogKey.error: "\(error)"])
+            logger.failed(to: "reconcile", task, cause: error, patience: .zero)
         }
     }
 }

@@ -5,6 +5,7 @@ internal import Kubelet
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Logging
+internal import Logs
 internal import Proxy
 internal import Wire
 
@@ -33,11 +34,14 @@ struct NodeRegistration: Sendable {
                 let node = try await self.node()
                 try await self.mark(node)
                 options.assignedPodRanges = self.podRanges(of: node)
-                if !options.assignedPodRanges.isEmpty || !self.needsRange { return options }
+                if !options.assignedPodRanges.isEmpty || !self.needsRange {
+                    self.logger.succeeded(to: "register node", self.options.nodeName)
+                    return options
+                }
             } catch {
                 reason = "\(error)"
             }
-            if pause > .seconds(1) { self.logger.warning("waiting to register", metadata: [LogKey.error: "\(reason)"]) }
+            self.logger.failed(to: "register node", self.options.nodeName, cause: reason)
             try await self.clock.sleep(for: pause)
             pause = min(pause * 3 / 2, .seconds(5))
         }

@@ -23,7 +23,7 @@ struct BackgroundProcess {
 
     /// - Parameter arguments: those of `martlet up`, without the program's name.
     func start(_ arguments: [String]) async throws {
-        var follower = LogFollower(path: self.layout.logFile)
+        var follower = LogFollower(path: self.layout.logFile, skipsPast: true)
         let (reading, writing) = try Descriptor.pipe()
         try reading.setNonblocking(true)
         let child = try self.spawn(arguments, report: writing)
@@ -31,13 +31,10 @@ struct BackgroundProcess {
         let begin = clock.steady()
         var progress = StartProgress(now: begin)
         while !ReadyReport.hasArrived(in: reading) {
-            for line in follower.newLines() {
-                self.console.line(line)
-                progress.read(line, now: clock.steady())
-            }
+            for line in self.show(&follower) { progress.read(line, now: clock.steady()) }
             var status: Int32 = 0
             if waitpid(child, &status, WNOHANG) == child {
-                for line in follower.newLines() { self.console.line(line) }
+                self.show(&follower)
                 throw BootstrapError(
                     .process,
                     "the cluster exited during startup: mend the error above, and run this command again. Its log "
@@ -58,7 +55,15 @@ struct BackgroundProcess {
             }
             try await clock.sleep(for: Self.pollInterval)
         }
-        for line in follower.newLines() { self.console.line(line) }
+        self.show(&follower)
+    }
+
+    /// Prints the log's new lines, and those of the console as they would appear in the foreground.
+    @discardableResult
+    private func show(_ follower: inout LogFollower) -> [String] {
+        let lines = follower.newEntries().map { $0.component == NodeLog.consoleComponent ? $0.message : $0.text }
+        for line in lines { self.console.line(line) }
+        return lines
     }
 
     /// True if more tasks want to run, or wait for a disk, than the machine has processors.
@@ -71,6 +76,7 @@ struct BackgroundProcess {
     private func spawn(_ arguments: [String], report: Descriptor) throws -> pid_t {
         var arguments = [self.program ?? CommandLine.arguments.first ?? "martlet"] + arguments
         arguments += ["--ready-descriptor", "\(ReadyReport.descriptor)"]
+        _ = try LogRotation(path: self.layout.logFile).open()
         // Another program may be an earlier version that takes the lock itself.
         let lock = self.program == nil ? try ProcessLock(path: self.layout.pidFile) : nil
         // The copies get numbers above the target numbers, so that no dup2 overwrites one that is still needed.
@@ -115,38 +121,5 @@ struct BackgroundProcess {
         }
         try lock?.record(holder: child)
         return child
-    }
-}
-
-extension BackgroundProcess {
-    /// Reads what is added to a file from now on, line by line.
-    private struct LogFollower {
-        private let path: String
-        private var offset: off_t
-        private var partial: [UInt8] = []
-
-        init(path: String) {
-            self.path = path
-            var status = stat()
-            self.offset = stat(path, &status) == 0 ? status.st_size : 0
-        }
-
-        /// The lines that were completed since the last call.
-        mutating func newLines() -> [String] {
-            let descriptor = open(self.path, O_RDONLY | O_CLOEXEC)
-            guard descriptor >= 0 else { return [] }
-            defer { close(descriptor) }
-            var chunk = [UInt8](repeating: 0, count: 16_384)
-            while true {
-                let count = pread(descriptor, &chunk, chunk.count, self.offset)
-                guard count > 0 else { break }
-                self.offset += off_t(count)
-                self.partial.append(contentsOf: chunk.prefix(count))
-            }
-            guard let end = self.partial.lastIndex(of: UInt8(ascii: "\n")) else { return [] }
-            let whole = self.partial[..<end]
-            self.partial = Array(self.partial[(end + 1)...])
-            return String(decoding: whole, as: UTF8.self).split(separator: "\n").map(String.init)
-        }
     }
 }

@@ -1,5 +1,7 @@
 internal import Core
 internal import Glibc
+internal import Logging
+internal import Logs
 internal import Synchronization
 
 /// Prints messages and timed steps to the terminal, one whole line at a time. State: `Mutex`.
@@ -12,10 +14,20 @@ package final class Console: Sendable {
     private let start = Console.clock.steady()
     private let lock = Mutex(())
     private let output: Int32
+    private let sink: LogSink?
 
     /// Creates a console, and starts measuring `elapsed`.
     /// - Parameter standardError: true to write to standard error, for commands that print a file to standard output.
-    package init(standardError: Bool = false) { self.output = standardError ? STDERR_FILENO : STDOUT_FILENO }
+    package init(standardError: Bool = false) {
+        self.output = standardError ? STDERR_FILENO : STDOUT_FILENO
+        self.sink = nil
+    }
+
+    /// Creates the console of a node without a terminal, whose lines become events in its log.
+    init(sink: LogSink) {
+        self.output = STDOUT_FILENO
+        self.sink = sink
+    }
 
     /// Runs a step, and says how long it took.
     package func step<Result>(_ name: String, _ body: () async throws -> Result) async throws -> Result {
@@ -47,6 +59,12 @@ package final class Console: Sendable {
 
     /// Writes a line.
     package func line(_ text: String) {
+        if let sink = self.sink {
+            for line in text.split(separator: "\n") {
+                sink.put(String(line), level: .notice, component: NodeLog.consoleComponent)
+            }
+            return
+        }
         self.lock.withLock { _ in
             let bytes = Array((text + "\n").utf8)
             // A closed terminal must not end the cluster.

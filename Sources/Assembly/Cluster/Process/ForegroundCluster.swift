@@ -11,6 +11,7 @@ struct ForegroundCluster {
     let configuration: ClusterConfiguration
     let console: Console
     let logger: Logger
+    let rotation: LogRotation
     /// The file descriptor for reporting readiness, if anybody waits for it.
     let report: Descriptor?
     /// The lock that the starting command has handed on, if any.
@@ -35,13 +36,13 @@ struct ForegroundCluster {
         // The clock is created before the forks, so that the timers of all processes fire together.
         let clock = CoalescingClock.system
         var (isFirst, listener) = (true, self.listener)
-        let supervisor = ProcessSupervisor(self.options, board: board, logger: self.logger)
+        let supervisor = ProcessSupervisor(self.options, board: board, log: self.rotation, logger: self.logger)
         try supervisor.run { role in
             var options = supervisor.options
             if !isFirst { options.forcesNewCluster = false }
             if let listener { InheritedListeners.add(descriptor: listener, port: options.securePort) }
             let process = NodeProcess(role: role, board: board, console: self.console, logger: self.logger)
-            AsyncMain.run { [options] in try await process.run(options, clock: clock) }
+            AsyncMain.run { [options, rotation] in try await process.run(options, log: rotation, clock: clock) }
         } didFork: { _ in
             // The listener and --force-new-cluster apply only to the first API server process, which is forked first.
             if let number = listener.take() { close(number) }

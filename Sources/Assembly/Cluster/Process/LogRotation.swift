@@ -2,7 +2,7 @@ internal import Core
 internal import Glibc
 internal import Linux
 
-/// Limits the size of a background cluster's log. When the log is too large, the supervisor renames it to
+/// Limits the size of a node's log file. When the log is too large, the supervisor renames it to
 /// `martlet.log.1`, replacing any earlier one, and the other processes switch to the new file.
 struct LogRotation: Sendable {
     static let mode: mode_t = 0o640
@@ -13,6 +13,15 @@ struct LogRotation: Sendable {
     var sizeBytesMax: Int64 = 10 << 20
     /// The descriptors through which the process writes its log.
     var outputs: [Int32] = [STDOUT_FILENO, STDERR_FILENO]
+
+    /// True if the process writes to the log's current file.
+    var isInUse: Bool { self.outputSize(at: self.path) != nil }
+
+    /// Opens the log's current file for writing. The file and its directory are created if they are missing.
+    func open() throws -> Descriptor {
+        try Files.makeDirectories(Files.parent(self.path), mode: 0o750)
+        return try Descriptor(path: self.path, [.writeOnly, .create, .append], mode: Self.mode)
+    }
 
     /// Follows the rotations of another process until cancelled.
     func follow(clock: any WallClock) async throws {
@@ -32,8 +41,13 @@ struct LogRotation: Sendable {
     /// Switches to the new file if the one that this process writes to has been rotated.
     func reopenIfRotated() throws {
         guard self.outputSize(at: self.path + ".1") != nil else { return }
-        let fresh = try Descriptor(path: self.path, [.writeOnly, .create, .append], mode: Self.mode)
-        for output in self.outputs { _ = dup2(fresh.number, output) }
+        let fresh = try self.open()
+        for output in self.outputs {
+            // dup2 clears close-on-exec.
+            let flags = fcntl(output, F_GETFD)
+            _ = dup2(fresh.number, output)
+            _ = fcntl(output, F_SETFD, flags)
+        }
     }
 
     /// The size of the file that the process writes to; nil unless that file is at `path`.

@@ -95,11 +95,13 @@ package struct NodeStart {
         if self.detach { AsyncMain.run(prepare) }
         try ForkedProcess.run(prepare)
         if let holder, ProcessLock.holder(path: layout.pidFile) == holder { return }
+        let log = NodeLog(options).open(level: logger.logLevel)
         try ForegroundCluster(
             options: options,
             configuration: configuration,
-            console: console,
-            logger: logger,
+            console: log.console,
+            logger: log.logger,
+            rotation: log.rotation,
             report: report,
             lock: lock,
             listener: listener

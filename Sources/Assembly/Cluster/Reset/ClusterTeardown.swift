@@ -176,6 +176,7 @@ package struct ClusterTeardown {
             }
         }
         try KubeletLink(self.options)?.remove()
+        try NodeLog(self.options).remove()
         let flags = "--data-dir \(self.options.dataDirectory) --state-dir \(self.options.stateDirectory)"
         // The order is reversed because the state directory may be inside the data directory.
         let left =

@@ -19,6 +19,8 @@ package struct ResetPlan: Sendable {
     let userKubeconfigs: [UserKubeconfig]
     /// The directories of local volumes that hold data. They are deleted only on request.
     let volumes: [String]
+    /// The log file, if it is outside the cluster's directories.
+    let log: String?
     /// The process that runs the cluster.
     let process: Int32?
 
@@ -45,6 +47,7 @@ package struct ResetPlan: Sendable {
         let layout = ClusterLayout(options)
         self.volumes = Self.volumes(of: options)
         self.userKubeconfigs = UserKubeconfig.all(in: layout)
+        self.log = layout.hasLogDirectory && Files.exists(layout.logFile) ? layout.logFile : nil
         self.process = ProcessLock.holder(path: layout.pidFile)
         let path = self.parts.lazy.compactMap { $0.marker.flags["--kubeconfig"] }.first ?? options.kubeconfigPath
         // If there is no control plane here, the default kubeconfig may belong to another one, or be a user's copy.
@@ -98,6 +101,7 @@ package struct ResetPlan: Sendable {
         for part in self.parts where !part.marker.hasOnlyVolumes {
             lines.append("\(part.directory.path): \(part.directory.summary)")
         }
+        if let log { lines.append("\(log): the node's log") }
         if let kubeconfig { lines.append("\(kubeconfig): the admin kubeconfig") }
         return lines + self.userKubeconfigs.map { "the context \(UserKubeconfig.contextName) in \($0.path)" }
     }

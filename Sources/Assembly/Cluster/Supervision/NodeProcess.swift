@@ -9,12 +9,10 @@ struct NodeProcess: Sendable {
     let logger: Logger
 
     /// Runs the components of the role until SIGTERM or SIGINT.
-    func run(_ options: ClusterOptions, clock: any WallClock) async throws {
+    func run(_ options: ClusterOptions, log: LogRotation, clock: any WallClock) async throws {
         try await ComponentRun.untilSignalled {
             try await withThrowingTaskGroup(of: Void.self) { group in
-                group.addPart("log rotation") {
-                    try await LogRotation(path: ClusterLayout(options).logFile).follow(clock: clock)
-                }
+                group.addPart("log rotation") { try await log.follow(clock: clock) }
                 group.addPart("heartbeat") {
                     while true {
                         self.board[self.role].heartbeat.write(["\(clock.steady().nanosecondsSinceEpoch)"])

@@ -31,13 +31,13 @@ final class ProcessSupervisor {
     /// The processes that are writing crash reports.
     private var reporters: Set<Int32> = []
 
-    init(_ options: ClusterOptions, board: ProcessBoard, logger: Logger) {
+    init(_ options: ClusterOptions, board: ProcessBoard, log: LogRotation, logger: Logger) {
         self.network = NetworkFollower(options, now: self.clock.steady(), logger: logger)
         let layout = ClusterLayout(options)
         self.roles = ProcessRole.all(for: options)
         self.board = board
         self.crashes = CrashDirectory(path: layout.crashes)
-        self.log = LogRotation(path: layout.logFile)
+        self.log = log
         self.logger = logger.of("supervisor")
         self.schedule = ProcessSchedule(roles: self.roles, now: self.clock.steady())
     }
@@ -209,7 +209,7 @@ final class ProcessSupervisor {
             let pid = try ForkedProcess.start {
                 OOMProtection.apply(score: 0)
                 let text = report.text(describe: CrashReport.symbol)
-                StandardStream.write(Array(text.utf8), to: STDERR_FILENO)
+                for line in text.split(separator: "\n") { self.logger.error("\(line)") }
                 try self.crashes.save(text, as: report.fileName)
             }
             self.reporters.insert(pid)

@@ -31,10 +31,10 @@ struct APIServerCommand: AsyncParsableCommand {
     @OptionGroup var features: FeatureGateFlags
     @Option(help: "EncryptionConfiguration file: the resources encrypted at rest and their providers.")
     var encryptionProviderConfig: String?
-    @OptionGroup var logging: LoggingFlags
+    @OptionGroup var logging: ComponentLoggingFlags
 
     func run() async throws {
-        let logger = self.logging.logger()
+        let logger = self.logging.logger(component: "apiserver")
         let files = CertificateFiles(logger)
         var configuration = APIServer.Configuration(
             tls: TLSServerConfiguration(

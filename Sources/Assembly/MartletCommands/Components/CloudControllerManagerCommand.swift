@@ -41,11 +41,11 @@ struct CloudControllerManagerCommand: AsyncParsableCommand {
     var leaderElect = true
     @Option(help: "Run each controller under its own service account: true or false.")
     var useServiceAccountCredentials = false
-    @OptionGroup var logging: LoggingFlags
+    @OptionGroup var logging: ComponentLoggingFlags
 
     func run() async throws {
         let options = try self.options()
-        let logger = self.logging.logger()
+        let logger = self.logging.logger(component: "cloud-controller-manager")
         let files = CertificateFiles(logger)
         let server = try self.clientFlags.configuration("cloud-controller-manager", files)
         var configuration = ControllerManager.Configuration(

@@ -23,10 +23,10 @@ struct CloudProviderCommand: AsyncParsableCommand {
     @Option(help: "File in which load balancers are kept across restarts.")
     var stateFile = "/var/lib/martlet-cloud/load-balancers.json"
     @Flag(help: "Route pod CIDRs to their nodes on this machine, which must be the nodes' gateway.") var routes = false
-    @OptionGroup var logging: LoggingFlags
+    @OptionGroup var logging: ComponentLoggingFlags
 
     func run() async throws {
-        let logger = self.logging.logger()
+        let logger = self.logging.logger(component: "cloud-provider")
         let configuration = BareProvider.Configuration(
             inventoryPath: self.config,
             socket: self.address,

@@ -22,10 +22,10 @@ struct ControllerManagerCommand: AsyncParsableCommand {
     @Option(help: "Run each controller under its own service account: true or false.")
     var useServiceAccountCredentials = false
     @OptionGroup var features: FeatureGateFlags
-    @OptionGroup var logging: LoggingFlags
+    @OptionGroup var logging: ComponentLoggingFlags
 
     func run() async throws {
-        let logger = self.logging.logger()
+        let logger = self.logging.logger(component: "controller-manager")
         let files = CertificateFiles(logger)
         let server = try self.clientFlags.configuration("controller-manager", files)
         var configuration = ControllerManager.Configuration(

@@ -20,7 +20,7 @@ struct DNSCommand: AsyncParsableCommand {
         "/etc/resolv.conf"
     @Option(help: "Clients allowed to query, besides this machine: addresses and CIDRs, separated by commas.")
     var allowQuery = "10.244.0.0/16"
-    @OptionGroup var logging: LoggingFlags
+    @OptionGroup var logging: ComponentLoggingFlags
 
     func run() async throws {
         guard let domain = DNSName(self.clusterDomain) else {
@@ -38,7 +38,7 @@ struct DNSCommand: AsyncParsableCommand {
             }
             return address
         }
-        let logger = self.logging.logger()
+        let logger = self.logging.logger(component: "dns")
         let files = CertificateFiles(logger)
         var configuration = DNSConfiguration(addresses: addresses, port: self.port, domain: domain, clients: clients)
         configuration.resolverPath = self.resolvConf

@@ -15,11 +15,11 @@ struct KubeletCommand: AsyncParsableCommand {
     @Option(help: "KubeletConfiguration file; flags override its fields.")
     var config: String?
     @OptionGroup var flags: KubeletFlags
-    @OptionGroup var logging: LoggingFlags
+    @OptionGroup var logging: ComponentLoggingFlags
 
     func run() async throws {
         try HostRequirements.check()
-        let logger = self.logging.logger()
+        let logger = self.logging.logger(component: "kubelet")
         guard let path = self.config else { return try await self.serve(logger) }
         let file = try KubeletConfigurationFile(path: path)
         if !file.fieldsWithoutEffect.isEmpty {

@@ -17,7 +17,7 @@ struct RuntimeCommand: AsyncParsableCommand {
     var registryConfigPath = "/etc/martlet/certs.d"
     @Option(help: "Path of an alternative containerd shim to run pods with.") var shim: String?
     @Option(help: "OCI runtime binary; by default the one that works on this machine.") var ociRuntime: String?
-    @OptionGroup var logging: LoggingFlags
+    @OptionGroup var logging: ComponentLoggingFlags
 
     func run() async throws {
         try HostRequirements.check()
@@ -30,7 +30,7 @@ struct RuntimeCommand: AsyncParsableCommand {
             cniConfDir: self.cniConfDir,
             registryConfigPath: self.registryConfigPath
         )
-        let logger = self.logging.logger()
+        let logger = self.logging.logger(component: "runtime")
         try await ComponentRun.supervised("runtime", logger: logger) {
             try await RuntimeService(configuration, logger: logger).run()
         }

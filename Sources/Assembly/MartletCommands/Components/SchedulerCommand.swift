@@ -15,10 +15,10 @@ struct SchedulerCommand: AsyncParsableCommand {
     @Option(help: "KubeSchedulerConfiguration file, with profiles and extenders.") var config = ""
     @Option(help: "Leader election among several schedulers: true or false.") var leaderElect: Bool?
     @OptionGroup var features: FeatureGateFlags
-    @OptionGroup var logging: LoggingFlags
+    @OptionGroup var logging: ComponentLoggingFlags
 
     func run() async throws {
-        let logger = self.logging.logger()
+        let logger = self.logging.logger(component: "scheduler")
         let files = CertificateFiles(logger)
         let settings = try SchedulerSettings(path: self.config, flag: "--config")
         guard let kubeconfig = settings.kubeconfig.nonEmpty ?? self.kubeconfig.nonEmpty else {

@@ -16,11 +16,11 @@ struct ServiceProxyCommand: AsyncParsableCommand {
     @Option(help: "Port of /metrics at 127.0.0.1; 0 for none.")
     var metricsPort = ProxyConfiguration.standardPorts.metrics
     @Option(help: "The nftables table to manage.") var table = "martlet"
-    @OptionGroup var logging: LoggingFlags
+    @OptionGroup var logging: ComponentLoggingFlags
 
     func run() async throws {
         try HostRequirements.check()
-        let logger = self.logging.logger()
+        let logger = self.logging.logger(component: "proxy")
         let files = CertificateFiles(logger)
         var configuration = ProxyConfiguration(
             nodeName: self.hostnameOverride ?? NodeAddress.hostName(),

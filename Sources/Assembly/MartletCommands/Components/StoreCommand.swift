@@ -22,10 +22,10 @@ struct StoreCommand: AsyncParsableCommand {
     @OptionGroup(title: "Client TLS") var clientTLS: StoreTLSFlags
     @OptionGroup(title: "Cluster") var cluster: StoreClusterFlags
     @OptionGroup(title: "Users") var auth: StoreAuthFlags
-    @OptionGroup(title: "Logging") var logging: LoggingFlags
+    @OptionGroup(title: "Logging") var logging: ComponentLoggingFlags
 
     func run() async throws {
-        let logger = self.logging.logger()
+        let logger = self.logging.logger(component: "store")
         let files = CertificateFiles(logger)
         let urls = self.listenClientUrls.split(separator: ",").map(String.init)
         let listen = try urls.map { try HTTPURL(flag: $0) }

@@ -1,6 +1,7 @@
 internal import Core
 internal import KubernetesAPI
 internal import Logging
+internal import Logs
 internal import Synchronization
 internal import Wire
 
@@ -74,8 +75,9 @@ final class CSIDrivers: Sendable {
                     try await self.announce(driver.name, driver.info)
                     // The driver may have been removed during the call.
                     if !self.has(driver.name) { try await self.announce(driver.name, nil) }
+                    self.logger.succeeded(to: "add driver to CSINode", driver.name)
                 } catch {
-                    self.logger.debug("failed to add driver to CSINode", metadata: [LogKey.error: "\(error)"])
+                    self.logger.failed(to: "add driver to CSINode", driver.name, cause: error, patience: .zero)
                 }
             }
         }

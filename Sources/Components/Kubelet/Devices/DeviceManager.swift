@@ -3,6 +3,7 @@ internal import Documents
 internal import KubernetesAPI
 internal import Linux
 internal import Logging
+internal import Logs
 internal import RPC
 internal import Synchronization
 internal import Transport
@@ -122,10 +123,11 @@ final class DeviceManager: Sendable {
             let reader = plugin.client.devices()
             while let list = try await reader.next() {
                 self.state.withLock { $0.ledger.report(list.devices, of: name) }
+                self.logger.succeeded(to: "watch device plugin", name)
                 await self.save()
             }
         } catch {
-            self.logger.debug("device plugin failed", metadata: [LogKey.error: "\(error)"])
+            self.logger.failed(to: "watch device plugin", name, cause: error, patience: .zero)
         }
         let isLast = self.state.withLock { state in
             guard state.plugins[name]?.client.isSame(as: plugin.client) ?? false else { return false }

@@ -2,6 +2,7 @@ internal import Core
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Logging
+internal import Logs
 internal import Synchronization
 internal import Wire
 
@@ -51,9 +52,10 @@ final class NodeLease: Sendable {
         do {
             let lease = try await self.write(self.state.withLock { $0.known })
             self.state.withLock { $0 = State(known: lease) }
+            self.logger.succeeded(to: "renew node lease", self.nodeName)
             return Self.interval
         } catch {
-            self.logger.debug("failed to renew node lease", metadata: [LogKey.error: "\(error)"])
+            self.logger.failed(to: "renew node lease", self.nodeName, cause: error)
             return self.state.withLock { state in
                 state = State(failures: state.failures + 1)
                 return .seconds(min(7, state.failures))

@@ -3,6 +3,7 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Linux
 internal import Logging
+internal import Logs
 internal import Wire
 
 /// Registers the node and keeps its status up to date: at once when it changes, every five minutes when it does not.
@@ -33,9 +34,10 @@ struct NodeReporter: Sendable {
         while !Task.isCancelled {
             do {
                 try await self.report(self.builder(), isForced: true, isRegistration: true)
+                self.context.logger.succeeded(to: "register node", self.context.node.name)
                 return
             } catch {
-                self.context.logger.debug("failed to register node", metadata: [LogKey.error: "\(error)"])
+                self.context.logger.failed(to: "register node", self.context.node.name, cause: error)
                 try? await self.context.clock.sleep(for: delay)
                 delay = min(delay * 2, .seconds(7))
             }
@@ -57,9 +59,10 @@ struct NodeReporter: Sendable {
                 let didWrite = try await self.report(builder, isForced: isDue)
                 if didWrite { lastReport = self.context.clock.steady() }
                 trustsCache = !didWrite
+                self.context.logger.succeeded(to: "update node status", self.context.node.name)
             } catch {
                 trustsCache = false
-                self.context.logger.warning("failed to update node status", metadata: [LogKey.error: "\(error)"])
+                self.context.logger.failed(to: "update node status", self.context.node.name, cause: error)
             }
         }
     }

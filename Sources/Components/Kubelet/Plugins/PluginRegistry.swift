@@ -1,6 +1,7 @@
 internal import Core
 internal import Linux
 internal import Logging
+internal import Logs
 internal import RPC
 internal import Transport
 internal import Wire
@@ -92,12 +93,10 @@ struct PluginRegistry: Sendable {
         for (path, inode) in found.sorted(by: { $0.key < $1.key }) where known[path] == nil {
             do {
                 known[path] = Known(inode: inode, answer: try await self.register(path))
+                self.logger.succeeded(to: "get plugin info", path)
             } catch {
                 // The next scan tries again, because the plugin may not be listening yet.
-                self.logger.debug(
-                    "failed to get plugin info",
-                    metadata: [LogKey.path: "\(path)", LogKey.error: "\(error)"]
-                )
+                self.logger.failed(to: "get plugin info", path, cause: error, patience: .seconds(10))
             }
         }
     }

@@ -2,6 +2,8 @@ internal import Core
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Linux
+internal import Logging
+internal import Logs
 internal import Synchronization
 internal import Wire
 
@@ -21,6 +23,7 @@ struct PodOperation: Sendable {
     var context: KubeletContext { self.tools.context }
     var cri: CRIClient { self.context.cri }
     var pod: CoreV1.Pod { self.snapshot.pod }
+    private var name: String { "\(self.pod.metadata.namespace)/\(self.pod.metadata.name)" }
     var hooks: HookRunner { HookRunner(context: self.context, podIPs: self.snapshot.podIPs) }
     var paths: PodPaths { PodPaths(self.context.configuration, self.pod.metadata) }
 
@@ -58,8 +61,10 @@ struct PodOperation: Sendable {
             do throws(CRIError) {
                 let known = self.snapshot.observation
                 let observation = try await observer.observe(podUID: self.pod.metadata.uid, known: known)
+                self.context.logger.succeeded(to: "inspect pod in the runtime", self.name)
                 return .observed(.success(observation))
             } catch {
+                self.context.logger.failed(to: "inspect pod in the runtime", self.name, cause: error)
                 try? await self.context.clock.sleep(for: .seconds(1))
             }
         }

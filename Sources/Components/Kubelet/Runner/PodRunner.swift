@@ -2,6 +2,7 @@ internal import Core
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Logging
+internal import Logs
 internal import Synchronization
 internal import Wire
 
@@ -41,6 +42,7 @@ final class PodRunner: Sendable {
     }
 
     private var context: KubeletContext { self.tools.context }
+    private var name: String { "\(self.first.metadata.namespace)/\(self.first.metadata.name)" }
 
     /// Sends an input to the pod's machine.
     func send(_ input: PodInput) {
@@ -65,6 +67,8 @@ final class PodRunner: Sendable {
         var work = GuardedWork(pod: self.first)
         var machine = work.run { PodMachine(pod: self.first, node: self.context.node, now: self.context.clock.now()) }
         if let refusal { self.send(.ended(refusal)) } else { await self.admit() }
+        var failures = PodFailureLog(pod: self.name, logger: self.context.logger)
+        defer { failures.close() }
         await withDiscardingTaskGroup { group in
             group.addTask { await self.showStatus() }
             for await input in self.inputs {
@@ -73,6 +77,7 @@ final class PodRunner: Sendable {
                     work.passFailPoint()
                     return machine.handle(input, now: self.context.clock.steady(), wall: self.context.clock.now())
                 }
+                failures.note(input, actions)
                 let snapshot = PodSnapshot(machine)
                 self.shown.withLock { $0 = snapshot.shown }
                 self.compareStatus(machine, after: input)
@@ -161,13 +166,11 @@ final class PodRunner: Sendable {
         while !Task.isCancelled {
             do {
                 if !self.isGone.withLock({ $0 }) { try await self.tools.cluster.delete(pod) }
+                self.context.logger.succeeded(to: "delete terminated pod", self.name)
                 await PodOperation.removeLogs(PodPaths(self.context.configuration, pod.metadata).logs)
                 return self.send(.objectDeleted)
             } catch {
-                self.context.logger.debug(
-                    "failed to delete terminated pod",
-                    metadata: [LogKey.pod: "\(pod.metadata.name)", LogKey.error: "\(error)"]
-                )
+                self.context.logger.failed(to: "delete terminated pod", self.name, cause: error)
                 try? await self.context.clock.sleep(for: delay)
                 delay = min(delay * 2, .seconds(10))
             }

@@ -2,6 +2,7 @@ internal import Core
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Logging
+internal import Logs
 internal import RPC
 internal import Wire
 
@@ -92,8 +93,9 @@ struct RuntimeWatcher: Sendable {
                 self.pods.runtimeChanged(uid: uid, nil)
             }
             seen = now
+            self.logger.succeeded(to: "list containers")
         } catch {
-            self.logger.debug("PLEG relist failed", metadata: [LogKey.error: "\(error)"])
+            self.logger.failed(to: "list containers", cause: error)
         }
     }
 }

@@ -3,6 +3,7 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Linux
 internal import Logging
+internal import Logs
 internal import Wire
 
 /// Runs the pods of the manifest directory, and publishes their mirror pods to the API server.
@@ -26,12 +27,18 @@ final class StaticPodSource: Sendable {
 
     /// Follows the directory until cancelled.
     func run() async {
-        var complaints: Set<String> = []
         while !Task.isCancelled {
-            let wanted = await self.scan(&complaints)
+            let wanted = await self.scan()
             var areShown = true
             if self.client != nil {
-                for pod in wanted where await !self.showMirror(of: pod) { areShown = false }
+                for pod in wanted {
+                    let name = "\(pod.metadata.namespace)/\(pod.metadata.name)"
+                    if await self.showMirror(of: pod) {
+                        self.context.logger.succeeded(to: "sync mirror pod", name)
+                    } else {
+                        areShown = false
+                    }
+                }
             }
             // At first the node itself may not be registered yet.
             try? await self.context.clock.tick(every: areShown ? Self.interval : Self.retryInterval)
@@ -40,7 +47,7 @@ final class StaticPodSource: Sendable {
 
     /// Starts the pods of new manifests, and terminates the pods whose manifests are gone.
     @discardableResult
-    func scan(_ complaints: inout Set<String>) async -> [CoreV1.Pod] {
+    func scan() async -> [CoreV1.Pod] {
         let (directory, nodeName, now) = (self.path, self.context.node.name, self.context.clock.now())
         let results = (try? await FileThreads.run { try Self.read(directory, nodeName: nodeName, now: now) }) ?? []
         var wanted: [CoreV1.Pod] = []
@@ -48,8 +55,12 @@ final class StaticPodSource: Sendable {
             switch result {
             case .success(let pod): wanted.append(pod)
             case .failure(let error):
-                guard complaints.insert(error.description).inserted else { continue }
-                self.context.logger.warning("invalid static pod manifest", metadata: [LogKey.error: "\(error)"])
+                self.context.logger.failed(
+                    to: "read static pod manifest",
+                    String(error.description.prefix { $0 != ":" }),
+                    cause: error,
+                    patience: .zero
+                )
             }
         }
         let uids = Set(wanted.map(\.metadata.uid))
@@ -108,9 +119,11 @@ final class StaticPodSource: Sendable {
             self.adopt(try await client.create(StaticPodManifest.mirror(of: pod, node: node)), of: pod, cluster)
             return true
         } catch {
-            self.context.logger.debug(
-                "failed to sync mirror pod",
-                metadata: [LogKey.pod: "\(name)", LogKey.error: "\(error)"]
+            self.context.logger.failed(
+                to: "sync mirror pod",
+                "\(namespace)/\(name)",
+                cause: error,
+                patience: .seconds(10)
             )
             return false
         }

@@ -2,6 +2,7 @@ internal import Core
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Logging
+internal import Logs
 internal import Synchronization
 
 /// Carries out what a pod's status manager decides, one write after the other.
@@ -42,15 +43,13 @@ final class StatusWriter: Sendable {
             case .wait: await self.wakeup.wait()
             case .delete: return true
             case .write(let object):
+                let name = "\(object.metadata.namespace)/\(object.metadata.name)"
                 do {
                     try await self.write(object, cluster)
+                    logger.succeeded(to: "update pod status", name)
                     delay = Self.delayMin
                 } catch {
-                    let name = "\(object.metadata.namespace)/\(object.metadata.name)"
-                    logger.debug(
-                        "failed to update pod status",
-                        metadata: [LogKey.pod: "\(name)", LogKey.error: "\(error)"]
-                    )
+                    logger.failed(to: "update pod status", name, cause: error)
                     try? await clock.sleep(for: delay)
                     delay = min(delay * 2, Self.delayMax)
                 }

@@ -3,6 +3,7 @@ package import KubernetesAPI
 package import KubernetesClient
 internal import Linux
 package import Logging
+internal import Logs
 internal import Synchronization
 internal import Wire
 
@@ -224,10 +225,11 @@ package final class PolicyEnforcer: Sendable {
         while true {
             try Task.checkCancellation()
             do {
-                return try await step()
+                try await step()
+                return self.logger.succeeded(to: "sync network policies")
             } catch {
                 try Task.checkCancellation()
-                self.logger.error("failed to sync network policies", metadata: [LogKey.error: "\(error)"])
+                self.logger.failed(to: "sync network policies", cause: error, level: .error, patience: .zero)
                 self.attachments.didFail(error)
                 try await self.clock.sleep(for: delay)
                 delay = min(delay * 2, Self.retryDelay.last)

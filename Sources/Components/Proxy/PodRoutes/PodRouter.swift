@@ -4,6 +4,7 @@ internal import KubernetesAPI
 package import KubernetesClient
 internal import Linux
 package import Logging
+internal import Logs
 
 /// The pod network between nodes: keeps a route to every other node's pod CIDRs, without NAT. Routes stay when it
 /// ends.
@@ -122,8 +123,9 @@ package struct PodRouter: Sendable {
                 while !Task.isCancelled {
                     do {
                         try await self.sync(nodes.list())
+                        self.logger.succeeded(to: "sync pod routes")
                     } catch  where !Task.isCancelled {
-                        self.logger.error("failed to sync pod routes", metadata: [LogKey.error: "\(error)"])
+                        self.logger.failed(to: "sync pod routes", cause: error, level: .error, patience: .zero)
                     }
                     await wakeup.wait(orTickEvery: Self.checkInterval, on: self.clock)
                 }

@@ -3,6 +3,7 @@ internal import Documents
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Logging
+internal import Logs
 internal import NIOCore
 internal import Transport
 internal import Wire
@@ -150,7 +151,14 @@ extension Extenders {
             )
         }
         let extenders = Extenders(all: all) { number, verb, arguments throws(ExtenderError) in
-            try await Self.post(arguments, to: verb, of: all[number], by: clients[number])
+            do throws(ExtenderError) {
+                let answer = try await Self.post(arguments, to: verb, of: all[number], by: clients[number])
+                logger.succeeded(to: "call extender", "\(number)/\(verb)")
+                return answer
+            } catch {
+                logger.failed(to: "call extender", "\(number)/\(verb)", cause: error, patience: .zero)
+                throw error
+            }
         }
         var failure: (any Error)?
         do {

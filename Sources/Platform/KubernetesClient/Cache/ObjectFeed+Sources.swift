@@ -18,7 +18,9 @@ extension ObjectFeed {
         self.pageSize = pageSize
         self.page = { try await client.list(scope.resource, namespace: scope.namespace, $0).compactMap(digest) }
         self.watch = { options, receive in
-            for try await event in try await client.watch(scope.resource, namespace: scope.namespace, options) {
+            let events = try await client.watch(scope.resource, namespace: scope.namespace, options)
+            guard receive(nil, nil) else { return }
+            for try await event in events {
                 let goesOn =
                     switch event {
                     case .added(let object), .modified(let object):
@@ -86,6 +88,7 @@ extension ObjectFeed {
     }
 
     private static func read(_ events: JSONEvents, digest: (JSONValue) -> Digest, into receive: Receiver) async throws {
+        guard receive(nil, nil) else { return }
         for try await event in events {
             guard let object = event["object"] else { continue }
             let row = object["kind"] == "Table" ? object["rows"]?.array?.last?["object"] : nil

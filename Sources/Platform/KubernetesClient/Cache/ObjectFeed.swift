@@ -34,7 +34,8 @@ package struct ObjectFeed<Digest: Sendable>: Sendable {
         case failed(any Error, whileListing: Bool)
     }
 
-    /// Takes a watch event, which is a bookmark if it has no change. Returns false to end the watch.
+    /// Takes a watch event, which is a bookmark if it has no change. A call without either says that the server has
+    /// accepted the watch. Returns false to end the watch.
     typealias Receiver = (_ version: String?, Change?) -> Bool
 
     let scope: InformerScope
@@ -46,14 +47,13 @@ package struct ObjectFeed<Digest: Sendable>: Sendable {
     /// Passes the list and then every change to `handle`, in order, until cancelled. Failures are retried with backoff.
     /// A resource that is not served counts as empty.
     package func run(clock: any WallClock, seed: UInt64, logger: Logger, handle: (Change) -> Void) async throws {
-        try await self.follow(clock: clock, seed: seed, relistsIfUnserved: true) { report in
+        try await self.follow(clock: clock, seed: seed, relistsIfUnserved: true, logger: logger) { report in
             switch report {
             case .listed(let list): handle(.replace(list.items))
             case .changed(let change): handle(change)
             case .watchEnded: break
             case .failed(let error, _):
                 if (error as? StatusError)?.isNotFound == true { handle(.replace([])) }
-                self.log(error, to: logger)
             }
             return true
         }
@@ -91,10 +91,13 @@ package struct ObjectFeed<Digest: Sendable>: Sendable {
         clock: any WallClock,
         seed: UInt64,
         relistsIfUnserved: Bool = false,
+        logger: Logger? = nil,
         proceed: (Report) -> Bool
     ) async throws {
         var reflector = Reflector(seed: seed)
         if let version { reflector.listed(resourceVersion: version) }
+        var log = FeedLog(self.scope, allowsUnserved: relistsIfUnserved, logger: logger)
+        defer { log.close() }
         var goesOn = true
         while goesOn {
             try Task.checkCancellation()
@@ -109,28 +112,24 @@ package struct ObjectFeed<Digest: Sendable>: Sendable {
                     goesOn = proceed(.listed(list))
                 case .watch(let version):
                     try await self.watch(self.watchOptions(from: version, seed: seed)) { version, change in
+                        if version == nil, change == nil { log.opened() } else { log.received() }
                         if let version { reflector.received(resourceVersion: version) }
                         if let change { goesOn = proceed(.changed(change)) }
                         return goesOn
                     }
+                    log.received()
                     reflector.watchEnded(now: clock.steady())
                     if goesOn { goesOn = proceed(.watchEnded) }
                 }
             } catch {
                 try Task.checkCancellation()
+                log.failed(error)
                 let status = error as? StatusError
                 let isExpired = status?.isExpired == true || (relistsIfUnserved && status?.isNotFound == true)
                 reflector.failed(isExpired: isExpired, now: clock.steady())
                 goesOn = proceed(.failed(error, whileListing: step == .list))
             }
         }
-    }
-
-    func log(_ error: any Error, to logger: Logger) {
-        logger.debug(
-            "list or watch failed",
-            metadata: [LogKey.resource: "\(self.scope.resource)", LogKey.error: "\(error)"]
-        )
     }
 
     private func watchOptions(from version: String, seed: UInt64) -> WatchOptions {

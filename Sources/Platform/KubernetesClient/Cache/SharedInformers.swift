@@ -132,7 +132,7 @@ package final class SharedInformers: Sendable {
     func reflect(_ scope: InformerScope, seed: UInt64) async throws {
         let feed = ObjectFeed(scope, client: self.client, digest: self.transform(of: scope))
         var lastForgotten = self.clock.steady()
-        try await feed.follow(clock: self.clock, seed: seed) { report in
+        try await feed.follow(clock: self.clock, seed: seed, logger: self.logger) { report in
             switch report {
             case .changed(let change):
                 self.apply(change, to: scope)
@@ -140,8 +140,7 @@ package final class SharedInformers: Sendable {
             case .listed(let list):
                 self.replace(scope, with: list)
                 self.triedToList(scope)
-            case .failed(let error, let whileListing):
-                feed.log(error, to: self.logger)
+            case .failed(_, let whileListing):
                 if whileListing { self.triedToList(scope) }
             case .watchEnded: break
             }

@@ -1,6 +1,7 @@
 package import Core
 internal import KubernetesAPI
 package import Logging
+internal import Logs
 
 /// Runs a component under leader election, so that only one of several processes runs it at a time.
 package struct LeaderElector: Sendable {
@@ -83,15 +84,18 @@ package struct LeaderElector: Sendable {
         do {
             let lease = try await self.read()
             let start = self.clock.steady()
-            guard case .write(let claim) = election.decide(lease, now: start, wall: self.clock.now()) else { return }
+            guard case .write(let claim) = election.decide(lease, now: start, wall: self.clock.now()) else {
+                return self.logger.succeeded(to: "acquire or renew lease", "\(self.key)")
+            }
             if lease == nil {
                 try await self.client.create(claim)
             } else {
                 try await self.client.update(claim)
             }
             election.renewed(now: start)
+            self.logger.succeeded(to: "acquire or renew lease", "\(self.key)")
         } catch {
-            self.logger.debug("failed to renew leader election lease", metadata: [LogKey.error: "\(error)"])
+            self.logger.failed(to: "acquire or renew lease", "\(self.key)", cause: error)
         }
     }
 

@@ -1,6 +1,7 @@
 package import Core
 package import KubernetesAPI
 package import Logging
+internal import Logs
 internal import Synchronization
 package import Wire
 
@@ -83,10 +84,13 @@ package final class EventRecorder: Sendable {
             } else {
                 try await self.client.update(event)
             }
+            self.logger.succeeded(to: "write event")
+        } catch let error as StatusError where error.isNamespaceTerminating {
+            return
         } catch let error as StatusError where error.isAlreadyExists || error.isNotFound {
             self.state.withLock { $0.correlator.forget(event) }
         } catch {
-            self.logger.debug("failed to write event", metadata: [LogKey.error: "\(error)"])
+            self.logger.failed(to: "write event", cause: error)
         }
     }
 }

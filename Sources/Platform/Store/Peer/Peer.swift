@@ -1,5 +1,6 @@
 internal import Core
 internal import Logging
+internal import Logs
 internal import RPC
 internal import Raft
 internal import Storage
@@ -60,10 +61,7 @@ final class Peer: Sendable {
                 try await self.stream(beginningWith: first)
                 break
             } catch {
-                self.context.logger.debug(
-                    "lost connection to peer",
-                    metadata: ["raft.peer": "\(self.id.rawValue)", "error": "\(error)"]
-                )
+                self.context.logger.failed(to: "reach store member", self.label, cause: error)
                 self.outgoing.clear()
                 let isRemoved = (error as? GRPCStatus)?.message == EtcdText.memberRemoved
                 self.context.inbox.put(isRemoved ? .removed : .unreachable(self.id))
@@ -74,6 +72,7 @@ final class Peer: Sendable {
         await self.transport.shutdown()
     }
 
+    private var label: String { String(self.id.rawValue, radix: 16) }
     private var metadata: RPCMetadata { [Self.clusterKey: String(self.context.cluster)] }
 
     private func stream(beginningWith first: [RaftMessage]) async throws {
@@ -86,8 +85,14 @@ final class Peer: Sendable {
             }
             group.addTask {
                 var batch: [RaftMessage]? = first
+                // A stream that the peer refuses ends only after its first writes.
+                var provenAt: Instant? = self.context.clock.steady() + .seconds(1)
                 while let messages = batch {
                     try await self.write(messages, to: writer)
+                    if let due = provenAt, self.context.clock.steady() >= due {
+                        provenAt = nil
+                        self.context.logger.succeeded(to: "reach store member", self.label)
+                    }
                     batch = await self.outgoing.takeAll()
                 }
                 try await writer.finish()

@@ -1,6 +1,7 @@
 internal import Core
 internal import KubernetesAPI
 internal import Logging
+internal import Logs
 internal import Wire
 
 /// Creates and maintains the objects that every cluster has: namespaces, priority classes, roles, flow control objects
@@ -53,9 +54,10 @@ struct ClusterBootstrap: Sendable {
                 do {
                     try await step.keep()
                     settled[place] = generation
+                    logger.succeeded(to: "reconcile bootstrap objects", "step \(place)")
                 } catch {
                     if Task.isCancelled { return }
-                    logger.warning("failed to reconcile bootstrap objects", metadata: [LogKey.error: "\(error)"])
+                    logger.failed(to: "reconcile bootstrap objects", "step \(place)", cause: error)
                 }
             }
         }

@@ -1,6 +1,7 @@
 internal import Core
 internal import KubernetesAPI
 internal import Logging
+internal import Logs
 internal import Wire
 
 /// The service `kubernetes`, by which pods find the API, with the servers behind it.
@@ -44,10 +45,13 @@ struct ServerAnnouncement: Sendable {
         guard let leases else { return }
         repeat {
             do {
-                try await leases.followDepartures { try await self.keepEndpoints() }
+                try await leases.followDepartures {
+                    try await self.keepEndpoints()
+                    logger.succeeded(to: "follow the other API servers")
+                }
             } catch {
                 if Task.isCancelled { return }
-                logger.warning("failed to follow the other API servers", metadata: [LogKey.error: "\(error)"])
+                logger.failed(to: "follow the other API servers", cause: error, patience: .zero)
             }
         } while (try? await self.service.clock.sleep(for: .seconds(1))) != nil
     }

@@ -1,6 +1,7 @@
 internal import Core
 internal import KubernetesAPI
 internal import Logging
+internal import Logs
 internal import NIOCore
 internal import Synchronization
 internal import Transport
@@ -80,15 +81,11 @@ final class UsageCollector: Sendable {
         let name = node.metadata.name
         do {
             let reading = try await self.ask(node)
-            self.state.withLock { _ = $0.rounds.note(reading, of: name) }
+            self.state.withLock { $0.rounds.note(reading, of: name) }
+            self.logger.succeeded(to: "scrape kubelet resource metrics", name)
         } catch {
-            let isFirstFailure = self.state.withLock { $0.rounds.note(nil, of: name) }
-            if isFirstFailure, !Task.isCancelled {
-                self.logger.warning(
-                    "failed to scrape kubelet resource metrics",
-                    metadata: [LogKey.node: "\(name)", LogKey.error: "\(error)"]
-                )
-            }
+            self.state.withLock { $0.rounds.note(nil, of: name) }
+            self.logger.failed(to: "scrape kubelet resource metrics", name, cause: error)
         }
         self.openIfSettled()
     }

@@ -64,13 +64,10 @@ struct UsageRounds: Sendable {
     }
 
     /// Records the result of a node's scrape; `reading` is nil if the scrape failed.
-    /// - Returns: true if the scrape failed and the previous one had not.
-    @discardableResult
-    mutating func note(_ reading: KubeletReading?, of node: String) -> Bool {
+    mutating func note(_ reading: KubeletReading?, of node: String) {
         self.busy.remove(node)
         self.histories[node] = reading.map { UsageHistory($0, after: self.histories[node]) }
-        if reading != nil { self.failed.remove(node) }
-        return reading == nil && self.failed.insert(node).inserted
+        if reading == nil { self.failed.insert(node) } else { self.failed.remove(node) }
     }
 
     /// True if requests can be answered: every node's usage is known or has timed out.

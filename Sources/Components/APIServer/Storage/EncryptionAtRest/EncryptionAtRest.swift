@@ -1,6 +1,7 @@
 internal import Core
 internal import KubernetesAPI
 internal import Logging
+internal import Logs
 internal import Store
 
 /// The server's encryption at rest: the rules of its configuration file, which is reloaded when it changes.
@@ -131,19 +132,13 @@ final class EncryptionAtRest: Sendable {
     }
 
     private func rewrite(_ store: any KeyValueStore) async {
-        var failure: String?
         for await _ in self.changes {
             do {
                 let count = try await self.rewriteStale(store)
                 if count > 0 { self.logger.info("re-encrypted stored values", metadata: ["count": "\(count)"]) }
-                failure = nil
+                self.logger.succeeded(to: "re-encrypt stored values")
             } catch {
-                // A repeated failure is logged once, not every few seconds.
-                let text = "\(error)"
-                if text != failure, !Task.isCancelled {
-                    self.logger.error("failed to re-encrypt stored values", metadata: [LogKey.error: "\(text)"])
-                }
-                failure = text
+                self.logger.failed(to: "re-encrypt stored values", cause: error, level: .error, patience: .zero)
                 try? await self.clock.sleep(for: Self.pause)
                 self.changed.yield()
             }

@@ -1,4 +1,5 @@
 internal import Logging
+internal import Logs
 internal import Store
 internal import Synchronization
 
@@ -37,10 +38,10 @@ final class WatchCache: Sendable {
     func run(logger: Logger, pause: () async throws -> Void) async {
         while !Task.isCancelled, !self.isOver {
             do {
-                try await self.follow()
+                try await self.follow { logger.succeeded(to: "watch the store", self.name) }
             } catch {
                 if Task.isCancelled || self.isOver { break }
-                logger.warning("watch cache lost its store watch", metadata: ["error": "\(error)"])
+                logger.failed(to: "watch the store", self.name, cause: error, patience: .zero)
             }
             if self.isOver { return }
             self.reset()
@@ -51,7 +52,9 @@ final class WatchCache: Sendable {
 
     private var isOver: Bool { self.state.withLock { $0.isOver } }
 
-    private func follow() async throws {
+    private var name: String { String(decoding: self.codec.keys.range(namespace: nil).start, as: UTF8.self) }
+
+    private func follow(didOpen: () -> Void) async throws {
         let range = self.codec.keys.range(namespace: nil)
         let revision = try await self.store.currentRevision()
         let watch = try await self.store.watch(start: range.start, end: range.end, from: revision + 1)
@@ -61,6 +64,7 @@ final class WatchCache: Sendable {
             return state.waiters.takeAll()
         }
         defer { watch.cancel() }
+        didOpen()
         for waiter in waiters { waiter.resume(returning: nil) }
         if self.isOver { return }
         for try await batch in watch { self.fanOut(batch) }

@@ -1,0 +1,73 @@
+internal import Logging
+internal import Logs
+
+/// Logs the failures among the results of one pod's operations, and their ends.
+struct PodFailureLog {
+    private let pod: String
+    private let logger: Logger
+    /// The activities whose last attempt failed, each with its object.
+    private var failing: [String: (activity: StaticString, object: String)] = [:]
+    /// The output of the last failed startup or liveness probe of each container.
+    private var probeOutputs: [String: String] = [:]
+
+    /// - Parameter pod: the pod's namespace and name.
+    init(pod: String, logger: Logger) {
+        self.pod = pod
+        self.logger = logger
+    }
+
+    /// Takes an input of the pod's machine, and the actions that it has led to.
+    mutating func note(_ input: PodInput, _ actions: [PodAction]) {
+        switch input {
+        // A new namespace gets its service account and its ConfigMap, and a volume its attachment, in a few seconds.
+        case .volumesMounted(let result): self.note("mount volumes", result, patience: .seconds(5))
+        case .volumesUnmounted(let result): self.note("unmount volumes", result)
+        case .sandboxStarted(let result): self.note("create pod sandbox", result)
+        case .sandboxStopped(_, let result): self.note("stop pod sandbox", result)
+        case .podRemovedFromRuntime(let result): self.note("remove pod from the runtime", result)
+        case .resourcesApplied(_, let result): self.note("resize pod", result)
+        case .imageInspected(let name, let result): self.note("inspect image", result, in: name)
+        case .imagePulled(let name, let result): self.note("pull image", result, in: name, patience: .zero)
+        case .containerStarted(let name, _, let failure):
+            self.note("start container", cause: failure?.message, in: name, patience: .zero)
+        case .probed(let name, _, let kind, let outcome) where kind != .readiness:
+            switch outcome {
+            case .success: self.note("pass probe", cause: nil, in: name, patience: .zero)
+            case .failure(let text), .error(let text): self.probeOutputs[name] = text
+            }
+        default: break
+        }
+        for case .event(let event) in actions where event.reason == "Killing" {
+            for (name, output) in self.probeOutputs where event.message.hasPrefix("Container \(name) failed ") {
+                self.note("pass probe", cause: "\(event.message): \(output)", in: name, patience: .zero)
+            }
+        }
+    }
+
+    /// Ends the failures of a pod that is gone.
+    func close() {
+        for (activity, object) in self.failing.values { self.logger.ceased(to: activity, object) }
+    }
+
+    private mutating func note<Value>(
+        _ activity: StaticString,
+        _ result: Result<Value, OperationError>,
+        in container: String? = nil,
+        patience: Duration = .seconds(3)
+    ) {
+        let cause: String? = if case .failure(let error) = result { error.description } else { nil }
+        self.note(activity, cause: cause, in: container, patience: patience)
+    }
+
+    private mutating func note(_ activity: StaticString, cause: String?, in container: String?, patience: Duration) {
+        guard cause != nil || !self.failing.isEmpty else { return }
+        let object = self.pod + (container.map { "/\($0)" } ?? "")
+        let key = "\(activity) \(object)"
+        if let cause {
+            self.failing[key] = (activity, object)
+            self.logger.failed(to: activity, object, cause: cause, patience: patience)
+        } else if self.failing.removeValue(forKey: key) != nil {
+            self.logger.succeeded(to: activity, object)
+        }
+    }
+}

@@ -1,0 +1,25 @@
+internal import Core
+
+/// A limit on the number of lines of one kind in a minute.
+struct LogAllowance: Sendable {
+    private static let window = Duration.seconds(60)
+
+    private let linesMax: Int
+    private var windowStart: Instant?
+    private var lines = 0
+    private var refusals = 0
+
+    init(linesMax: Int) { self.linesMax = linesMax }
+
+    /// Counts a line. Returns nil if it is one too many, and else the number of lines refused since the last one.
+    mutating func take(now: Instant) -> Int? {
+        if self.windowStart.map({ now - $0 >= Self.window }) ?? true { (self.windowStart, self.lines) = (now, 0) }
+        guard self.lines < self.linesMax else {
+            self.refusals += 1
+            return nil
+        }
+        self.lines += 1
+        defer { self.refusals = 0 }
+        return self.refusals
+    }
+}

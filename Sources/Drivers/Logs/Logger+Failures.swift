@@ -1,0 +1,59 @@
+internal import Core
+package import Logging
+
+/// The lines for work that is tried again and again. Its loop reports the outcome of every attempt, and a
+/// `FailureLedger` chooses the few that are logged at the default level.
+///
+/// An activity is a phrase that follows "failed to", such as "pull image". Loggers that do not write to a `LogSink`
+/// get each failure at the debug level.
+extension Logger {
+    /// Reports a failed attempt. Failures of a cancelled task do not count.
+    /// - Parameters:
+    ///   - object: the name of the thing that was worked on, if the activity has several.
+    ///   - patience: the time for which attempts may fail without a line, as they do while a node starts or stops.
+    package func failed(
+        to activity: StaticString,
+        _ object: String = "",
+        cause: Any,
+        level: Level = .warning,
+        patience: Duration = .seconds(3)
+    ) {
+        guard !Task.isCancelled, !(cause is CancellationError) else { return }
+        let (cause, handler) = ("\(cause)", self.handler as? LineLogHandler)
+        var fields: Metadata = [LogKey.error: .string(cause)]
+        if !object.isEmpty { fields["object"] = .string(object) }
+        guard let handler,
+            let report = handler.sink.fail(object, in: handler.topic(activity), cause: cause, patience: patience)
+        else { return self.debug("attempt to \(activity) failed", metadata: fields) }
+        if !report.isFirst { fields.merge(report.fields) { $1 } }
+        if report.objects > 1 { fields["objects"] = "\(report.objects)" }
+        if report.suppressed > 0 { fields["suppressed"] = "\(report.suppressed)" }
+        self.log(level: level, "\(report.isFirst ? "failed" : "still failing") to \(activity)", metadata: fields)
+    }
+
+    /// Reports a successful attempt, which is logged if it ends failures that were.
+    package func succeeded(to activity: StaticString, _ object: @autoclosure () -> String = "") {
+        self.end(activity, of: object, saying: "no longer failing")
+    }
+
+    /// Reports that there will be no further attempts, as for an object that was deleted.
+    package func ceased(to activity: StaticString, _ object: @autoclosure () -> String = "") {
+        self.end(activity, of: object, saying: Task.isCancelled ? nil : "no longer trying")
+    }
+
+    private func end(_ activity: StaticString, of object: () -> String, saying words: String?) {
+        guard let handler = self.handler as? LineLogHandler,
+            let report = handler.sink.end(object, in: handler.topic(activity)), let words
+        else { return }
+        var fields = report.fields
+        if !object().isEmpty { fields["object"] = .string(object()) }
+        self.notice("\(words) to \(activity)", metadata: fields)
+    }
+}
+
+extension FailureLedger.Report {
+    fileprivate var fields: Logger.Metadata {
+        let duration = DurationText.rounded(.seconds(self.duration.components.seconds))
+        return ["failures": "\(self.failures)", LogKey.duration: .string(duration)]
+    }
+}

@@ -1,0 +1,70 @@
+import Foundation
+import Linux
+import TestSupport
+import Testing
+
+@testable import Cluster
+
+/// The log of a node and of components that run alone.
+@Suite(.serialized)
+struct LogTests {
+    @Test func twoLogsAreMergedByTime() throws {
+        let file = """
+            2026-01-01T00:00:01.000000Z notice console: one
+            2026-01-01T00:00:03.000000Z warning dns: three
+            Error: four
+
+            """
+        let journal = #"{"time":"2026-01-01T00:00:02.000000Z","level":"error","component":"dns","message":"two"}"#
+        func messages(_ query: LogQuery) -> [String] {
+            query.select(from: [Array(file.utf8), Array(journal.utf8)]).map(\.message)
+        }
+        #expect(messages(try LogQuery(lines: 9)) == ["one", "two", "three", "Error: four"])
+        #expect(messages(try LogQuery(lines: 1)) == ["Error: four"])
+        #expect(messages(try LogQuery(lines: 9, component: "dns")) == ["two", "three"])
+        #expect(messages(try LogQuery(lines: 9, since: "2026-01-01T01:00:03+01:00")) == ["three", "Error: four"])
+        #expect(throws: BootstrapError.self) { try LogQuery(lines: 9, since: "yesterday") }
+    }
+
+    @Test func aFollowerMissesNothingAcrossARotation() throws {
+        let path = FileManager.default.temporaryDirectory.appending(path: "log-\(UUID().uuidString)").path
+        defer { for name in [path, path + ".1"] { try? Files.remove(name) } }
+        var follower = LogFollower(path: path, skipsPast: true)
+        let old = try LogRotation(path: path).open()
+        try old.writeAll(Array("a\nb".utf8))
+        #expect(follower.newEntries().map(\.text) == ["a"])
+        try old.writeAll(Array("c\n".utf8))
+        try Files.rename(path, to: path + ".1")
+        try LogRotation(path: path).open().writeAll(Array("d\n".utf8))
+        #expect(follower.newEntries().map(\.text) == ["bc", "d"])
+        try old.writeAll(Array("late\n".utf8))
+        #expect(follower.newEntries().map(\.text) == ["late"])
+    }
+
+    @Test func onlyTheUsualNodeLogsInVarLog() throws {
+        #expect(ClusterLayout(try ClusterOptions(flags: ["--node-ip": "192.0.2.1"])).logFile.hasPrefix("/var/log/"))
+        let other = try ClusterOptions(flags: ["--node-ip": "192.0.2.1", "--data-dir": "/a/d", "--state-dir": "/a/s"])
+        #expect(ClusterLayout(other).logFile == "/a/s/martlet.log")
+    }
+
+    @Test(.isolatedMachine) func aComponentSaysThatItHasNoAPIServer() throws {
+        let output = try IsolatedMachine.run(ShellScript.text("Log/a-component-says-that-it-has-no-api-server"))
+        KubectlScript.compare(output, ["scheduler": "few lines", "controller-manager": "warning controller-manager"])
+    }
+
+    @Test(.isolatedMachine) func failuresAndRecoveriesAreLogged() throws {
+        let output = try IsolatedMachine.run(ShellScript.text("Log/failures-and-recoveries-are-logged"))
+        KubectlScript.compare(
+            output,
+            [
+                "healthy": "0",
+                "failures": "pull\nmount\nprobe",
+                "recovery": "mount\nfollowed",
+                "level": "The level of kubelet is debug until the node's next start.\nkubelet:",
+                "unknown": "refused",
+                "stopped": "1\n0",
+                "json": "Starting a cluster\ntrue",
+            ]
+        )
+    }
+}

@@ -1,0 +1,67 @@
+import Core
+import Testing
+
+@testable import Logs
+
+struct FailureLedgerTests {
+    private static func at(_ seconds: Int) -> Instant { Instant(nanosecondsSinceEpoch: 0) + .seconds(seconds) }
+
+    @Test func failuresWithinThePatienceLeaveNoTrace() {
+        var ledger = FailureLedger()
+        for round in 0..<10 {
+            for second in 0..<3 {
+                let now = Self.at(round * 4 + second)
+                #expect(ledger.fail("pods", cause: "refused", patience: .seconds(3), now: now) == nil)
+            }
+            #expect(ledger.end("pods", now: Self.at(round * 4 + 3)) == nil)
+        }
+        #expect(ledger.isEmpty)
+    }
+
+    @Test func thirtyObjectsWithOneCauseShareTheirLines() {
+        var (ledger, times) = (FailureLedger(), [Int]())
+        for second in stride(from: 0, through: 3600, by: 5) {
+            for object in 0..<30 {
+                let report = ledger.fail("\(object)", cause: "refused", patience: .seconds(3), now: Self.at(second))
+                guard let report else { continue }
+                #expect(report.isFirst == times.isEmpty && (report.isFirst || report.objects == 30))
+                times.append(second)
+            }
+        }
+        #expect(times == [5, 65, 185, 425, 905, 1805, 2705])
+        let ends = (0..<30).compactMap { ledger.end("\($0)", now: Self.at(3601)) }
+        #expect(ends == [.init(isFirst: false, objects: 0, failures: 30 * 721, duration: .seconds(3601))])
+    }
+
+    @Test func aChangingCauseIsNoNewIncident() {
+        var ledger = FailureLedger()
+        let reports = (0..<50).compactMap { ledger.fail("a", cause: "port \($0)", patience: .zero, now: Self.at($0)) }
+        #expect(reports.count == 1)
+    }
+
+    @Test func manyCausesAreLimitedAndGetTheirTurn() {
+        var ledger = FailureLedger()
+        let first = (0..<8).compactMap { ledger.fail("\($0)", cause: "\($0)", patience: .zero, now: Self.at(0)) }
+        #expect(first.count == FailureLedger.linesPerMinuteMax)
+        #expect(ledger.end("6", now: Self.at(1)) == nil, "a failure without a line has no recovery")
+        let later = ledger.fail("7", cause: "7", patience: .zero, now: Self.at(60))
+        #expect(later?.isFirst == true && later?.suppressed == 3)
+    }
+
+    @Test func flappingIsLimited() {
+        var (ledger, lines) = (FailureLedger(), 0)
+        for second in 0..<60 {
+            if ledger.fail("a", cause: "b", patience: .zero, now: Self.at(second)) != nil { lines += 1 }
+            if ledger.end("a", now: Self.at(second)) != nil { lines += 1 }
+        }
+        #expect(lines == 2 * FailureLedger.linesPerMinuteMax)
+    }
+
+    @Test func objectsAreBoundedAndForgotten() {
+        var ledger = FailureLedger()
+        for object in 0..<2000 { _ = ledger.fail("\(object)", cause: "b", patience: .zero, now: Self.at(0)) }
+        #expect(ledger.fail("0", cause: "b", patience: .zero, now: Self.at(60))?.objects == FailureLedger.objectsMax)
+        ledger.sweep(now: Self.at(3600))
+        #expect(ledger.isEmpty)
+    }
+}
