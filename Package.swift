@@ -166,7 +166,7 @@ let package = Package(
         library(
             .drivers,
             "Transport",
-            ["Core", "HTTP2", "Streams", "Linux", nio, nioPosix, nioHTTP1, nioTLS, nioSSL, logging]
+            ["Core", "HTTP2", "Streams", "Linux", nio, nioPosix, nioHTTP1, nioTLS, nioSSL, "Logs", logging]
         ),
         library(.drivers, "RPC", ["Core", "Wire", "Transport", nio, nioPosix, logging]),
         library(.drivers, "Archives", ["CArchive", "Core", "Linux", crypto]),
@@ -231,7 +231,7 @@ let package = Package(
             "Runtime",
             [
                 "CLinux", "CTOML", "Core", "Documents", "Wire", "Streams", "Linux", "Transport", "RPC", "Archives", nio,
-                nioPosix, crypto, logging,
+                nioPosix, crypto, "Logs", logging,
             ]
         ),
         library(.components, "Shim", ["Core", "Wire", "Linux"]),

@@ -1,6 +1,7 @@
 internal import Core
 internal import Linux
 internal import Logging
+internal import Logs
 internal import Wire
 
 /// Reconciles the records with the host after a restart, a failed operation or a full disk.
@@ -91,20 +92,18 @@ struct RuntimeRecovery: Sendable {
 
     /// Writes the records that a full disk kept from being written, as soon as there is space. Runs until cancelled.
     func keepRecords() async throws {
-        var isFull = false
         while true {
             try await self.context.clock.tick(every: .seconds(5))
             do {
                 if self.records.isBehind { try await BlockingWork.run { try self.records.catchUp() } }
-                isFull = false
+                self.context.logger.succeeded(to: "write sandbox and container records")
             } catch {
-                if !isFull {
-                    self.context.logger.error(
-                        "failed to write sandbox and container records",
-                        metadata: ["\(LogKey.error)": "\(error)"]
-                    )
-                }
-                isFull = true
+                self.context.logger.failed(
+                    to: "write sandbox and container records",
+                    cause: error,
+                    level: .error,
+                    patience: .zero
+                )
             }
         }
     }

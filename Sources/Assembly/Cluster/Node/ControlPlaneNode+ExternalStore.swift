@@ -5,6 +5,7 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Linux
 internal import Logging
+internal import Logs
 internal import Store
 internal import Synchronization
 
@@ -51,13 +52,14 @@ extension ControlPlaneNode {
         let isNew = !Files.exists(self.layout.encryption)
         while true {
             do {
-                return try await withStepTimeout(external.name) { try await external.claim(etcd, id: id, isNew: isNew) }
+                try await withStepTimeout(external.name) { try await external.claim(etcd, id: id, isNew: isNew) }
+                return logger.succeeded(to: "reach the external etcd")
             } catch  where (error as? BootstrapError)?.code != .badOption && !Task.isCancelled {
                 guard !isNew else {
                     let remedy = "check --etcd-servers and the files of its certificates"
                     throw BootstrapError(.notReady, "cannot use \(external.name) (\(error)): \(remedy)")
                 }
-                logger.warning("waiting for the external etcd", metadata: [LogKey.error: "\(error)"])
+                logger.failed(to: "reach the external etcd", cause: error, patience: .zero)
                 try await self.clock.sleep(for: .seconds(2))
             }
         }

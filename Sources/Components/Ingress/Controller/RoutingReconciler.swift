@@ -4,6 +4,7 @@ internal import Documents
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Logging
+internal import Logs
 internal import Wire
 
 /// The one writer of the routing table, and of the statuses and events of Ingresses and Gateways. Each pass translates
@@ -50,6 +51,7 @@ struct RoutingReconciler {
             try await loop.run(with: informers) {
                 self.hasFailed = false
                 await self.attempt { try await $0.pass(informers.withWorld { copy $0 }) }
+                if !self.hasFailed { self.logger.succeeded(to: "reconcile", "routes") }
                 return .within(self.hasFailed ? Self.retryInterval : Self.reminderInterval)
             }
         }
@@ -88,11 +90,7 @@ struct RoutingReconciler {
             self.hasFailed = true
             let status = error as? StatusError
             let isRace = status.map { $0.isConflict || $0.isNotFound || $0.isAlreadyExists } ?? Task.isCancelled
-            self.logger.log(
-                level: isRace ? .debug : .warning,
-                "failed to reconcile",
-                metadata: [LogKey.error: "\(error)"]
-            )
+            self.logger.failed(to: "reconcile", "routes", cause: error, patience: .seconds(isRace ? 300 : 0))
         }
     }
 

@@ -1,6 +1,7 @@
 internal import Core
 internal import Identity
 internal import Logging
+internal import Logs
 internal import Synchronization
 
 /// Manages one of the kubelet's certificates: requests it if there is none, and rotates it before it expires.
@@ -68,12 +69,10 @@ final class CertificateManager: Sendable {
                     throw OperationError("the certificate is not valid now: clock skew between node and control plane")
                 }
                 pause = Self.pause.first
+                self.logger.succeeded(to: "request certificate", self.plan.signer.rawValue)
             } catch {
                 guard !Task.isCancelled else { return }
-                self.logger.warning(
-                    "certificate request failed",
-                    metadata: ["signer": "\(self.plan.signer.rawValue)", LogKey.error: "\(error)"]
-                )
+                self.logger.failed(to: "request certificate", self.plan.signer.rawValue, cause: error, patience: .zero)
                 try? await self.clock.sleep(for: pause)
                 pause = min(pause * 2, Self.pause.max)
             }

@@ -2,6 +2,7 @@ internal import Core
 internal import KubernetesAPI
 internal import Linux
 internal import Logging
+internal import Logs
 internal import Wire
 
 /// Removes what is left of pods that were deleted while no kubelet ran: sandboxes, directories and logs.
@@ -67,11 +68,9 @@ struct OrphanCleaner: Sendable {
                 try await FileThreads.run { try mounter.unmountParts() }
                 try await self.tools.csi?.unmountAll(ofPod: paths.root)
                 try await FileThreads.run { try mounter.unmount() }
+                self.tools.context.logger.succeeded(to: "clean up orphaned pod", uid)
             } catch {
-                self.tools.context.logger.warning(
-                    "failed to clean up orphaned pod",
-                    metadata: [LogKey.path: "\(paths.root)", LogKey.error: "\(error)"]
-                )
+                self.tools.context.logger.failed(to: "clean up orphaned pod", uid, cause: error, patience: .zero)
             }
         }
         await self.cleanLogs { !running.contains($0) && !self.pods.knows(uid: $0) }
@@ -84,11 +83,9 @@ struct OrphanCleaner: Sendable {
         let ended = Set(self.pods.pods.filter(\.status.isOver).map(\.metadata.uid))
         do {
             try await claims.release { isOrphan($0) || ended.contains($0) }
+            self.tools.context.logger.succeeded(to: "unprepare ResourceClaims")
         } catch {
-            self.tools.context.logger.warning(
-                "failed to unprepare ResourceClaims",
-                metadata: [LogKey.error: "\(error)"]
-            )
+            self.tools.context.logger.failed(to: "unprepare ResourceClaims", cause: error, patience: .zero)
         }
     }
 

@@ -2,6 +2,8 @@ internal import Core
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Linux
+internal import Logging
+internal import Logs
 internal import Synchronization
 internal import Wire
 
@@ -149,9 +151,11 @@ extension PodOperation {
             do throws(CRIError) {
                 try await self.cri.stopContainer(id, grace: grace)
                 let container = try await CRIObserver(cri: self.cri).container(id, sandboxID: sandboxID)
+                self.context.logger.succeeded(to: "stop container", self.name)
                 if container?.state != .running { return .containerStopped(id: id, container) }
             } catch {
                 if error.isNotFound { return .containerStopped(id: id, nil) }
+                self.context.logger.failed(to: "stop container", self.name, cause: error)
             }
             try? await self.context.clock.sleep(for: .seconds(1))
         }

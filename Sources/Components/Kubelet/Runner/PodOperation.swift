@@ -23,7 +23,7 @@ struct PodOperation: Sendable {
     var context: KubeletContext { self.tools.context }
     var cri: CRIClient { self.context.cri }
     var pod: CoreV1.Pod { self.snapshot.pod }
-    private var name: String { "\(self.pod.metadata.namespace)/\(self.pod.metadata.name)" }
+    var name: String { "\(self.pod.metadata.namespace)/\(self.pod.metadata.name)" }
     var hooks: HookRunner { HookRunner(context: self.context, podIPs: self.snapshot.podIPs) }
     var paths: PodPaths { PodPaths(self.context.configuration, self.pod.metadata) }
 

@@ -1,5 +1,6 @@
 internal import Core
 package import Logging
+internal import Logs
 internal import NIOCore
 package import NIOPosix
 
@@ -11,12 +12,10 @@ final class AcceptPacer: ChannelInboundHandler {
     /// The most connections that may wait for their event loop. They hold descriptors that no quota counts yet.
     private static let pendingMax = 16
     private static let retryDelay = TimeAmount.milliseconds(100)
-    private static let warningInterval = TimeAmount.minutes(1)
 
     private let logger: Logger
     private var pendingCount = 0
     private var isBackingOff = false
-    private var nextWarning = NIODeadline.distantPast
 
     init(logger: Logger) {
         self.logger = logger
@@ -38,10 +37,7 @@ final class AcceptPacer: ChannelInboundHandler {
     /// error is not passed on, because it would end the stream of an asynchronous listener.
     func errorCaught(context: ChannelHandlerContext, error: any Error) {
         guard error is IOError else { return context.fireErrorCaught(error) }
-        if NIODeadline.now() >= self.nextWarning {
-            self.nextWarning = .now() + Self.warningInterval
-            self.logger.warning("cannot accept connections; retrying", metadata: [LogKey.error: "\(error)"])
-        }
+        self.logger.failed(to: "accept connections", cause: error, patience: .zero)
         guard !self.isBackingOff else { return }
         self.isBackingOff = true
         self.update(context)

@@ -1,6 +1,7 @@
 internal import Core
 internal import Linux
 package import Logging
+internal import Logs
 package import NIOCore
 internal import Synchronization
 
@@ -16,14 +17,10 @@ package final class ConnectionGate: Sendable {
         var channels: [Int: any Channel] = [:]
         var anonymous = ConnectionQuota()
         var authenticated = ConnectionQuota()
-        var evictionCount = 0
-        var nextWarning = NIODeadline.distantPast
     }
 
     /// The gate of this process.
     package static let shared = ConnectionGate { DescriptorLimit.current }
-
-    private static let warningInterval = TimeAmount.minutes(1)
 
     private let descriptorLimit: @Sendable () -> Int
     private let state = Mutex(State())
@@ -82,21 +79,9 @@ package final class ConnectionGate: Sendable {
 
     private func close(_ evicted: [(id: Int, client: String)], logger: Logger) {
         guard let client = evicted.first?.client else { return }
-        let now = NIODeadline.now()
-        let (channels, countToReport) = self.state.withLock { state -> ([any Channel], Int?) in
-            state.evictionCount += evicted.count
-            let isDue = now >= state.nextWarning
-            if isDue { state.nextWarning = now + Self.warningInterval }
-            return (evicted.compactMap { state.channels[$0.id] }, isDue ? state.evictionCount : nil)
-        }
+        let channels = self.state.withLock { state in evicted.compactMap { state.channels[$0.id] } }
         for channel in channels { channel.eventLoop.execute { channel.abort() } }
-        guard let countToReport else { return }
-        logger.warning(
-            "too many connections: closing the oldest of the client that holds the most",
-            metadata: [
-                "client": "\(client)", "closed.total": "\(countToReport)",
-                "descriptors.limit": "\(self.descriptorLimit())",
-            ]
-        )
+        let cause = "too many connections for \(self.descriptorLimit()) descriptors: closing the oldest of \(client)"
+        logger.failed(to: "keep all connections", cause: cause, patience: .zero)
     }
 }

@@ -1,5 +1,6 @@
 internal import Core
 package import Logging
+internal import Logs
 internal import MVCC
 internal import Synchronization
 
@@ -69,11 +70,12 @@ package final class CachedStore: Sendable {
             do {
                 let watch = if let next { next } else { try await self.fill() }
                 next = nil
+                self.logger.succeeded(to: "watch etcd")
                 defer { watch.cancel() }
                 for try await batch in watch { try self.state.withLock { try $0.copy?.take(batch) } }
             } catch {
                 if Task.isCancelled { break }
-                self.logger.warning("resyncing the etcd cache", metadata: ["error": "\(error)"])
+                self.logger.failed(to: "watch etcd", cause: error, patience: .zero)
             }
             self.drop()
             try? await SystemWallClock().sleep(for: Self.pauseAfterFailure)

@@ -1,3 +1,4 @@
+# shellcheck shell=bash
 cat > $D/nowhere <<'END'
 apiVersion: v1
 kind: Config
@@ -10,8 +11,8 @@ echo none > $D/ca.crt
 $M scheduler --kubeconfig $D/nowhere > $D/scheduler 2>&1 &
 $M controller-manager --kubeconfig $D/nowhere --root-ca-file $D/ca.crt --logging-format json > $D/manager 2>&1 &
 echo "== scheduler"
-until_true grep -qi 'Z warning scheduler: failed to .*refused' $D/scheduler && [ $(wc -l < $D/scheduler) -lt 4 ] &&
-    echo few lines || cat $D/scheduler
+until_true grep -qi 'Z warning scheduler: failed to .*refused' $D/scheduler || echo silent
+if [ $(wc -l < $D/scheduler) -lt 4 ]; then echo few lines; else cat $D/scheduler; fi
 echo "== controller-manager"
 until_true grep -qi refused $D/manager
 head -n 1 $D/manager | jq -r '.level + " " + .component'

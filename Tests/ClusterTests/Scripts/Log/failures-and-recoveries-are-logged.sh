@@ -1,3 +1,4 @@
+# shellcheck shell=bash
 timeout 100 $M up $F --detach --sample >/dev/null || cat $D/state/martlet.log
 logs() { $M logs --data-dir $D/data "$@" 2>&1; }
 has() { grep -q "^2.*Z $1" $D/followed; }

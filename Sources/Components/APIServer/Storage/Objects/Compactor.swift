@@ -1,5 +1,6 @@
 internal import Core
 internal import Logging
+internal import Logs
 internal import Store
 
 /// Compacts the store: revisions older than one to two intervals can no longer be read or watched from.
@@ -18,8 +19,9 @@ struct Compactor: Sendable {
                 let current = try await self.store.currentRevision()
                 if let previous { try await self.store.compact(at: previous) }
                 previous = current
+                self.logger.succeeded(to: "compact the store")
             } catch {
-                self.logger.warning("compaction failed", metadata: ["error": "\(error)"])
+                self.logger.failed(to: "compact the store", cause: error, patience: .zero)
             }
         }
     }

@@ -1,6 +1,7 @@
 internal import Core
 internal import KubernetesAPI
 internal import Logging
+internal import Logs
 internal import Synchronization
 internal import Wire
 
@@ -21,9 +22,11 @@ extension KMSProvider {
             let pause = state.failure == nil ? Self.probeInterval : Self.failedProbeInterval
             return state.checkedAt.map { $0 + pause <= now } ?? true
         }
-        guard isDue, let failure = await self.check() else { return }
-        let metadata: Logger.Metadata = [LogKey.name: "\(self.settings.name)", LogKey.error: "\(failure)"]
-        self.logger.warning("kms plugin failed health check probe", metadata: metadata)
+        guard isDue else { return }
+        guard let failure = await self.check() else {
+            return self.logger.succeeded(to: "probe KMS plugin", self.settings.name)
+        }
+        self.logger.failed(to: "probe KMS plugin", self.settings.name, cause: failure, patience: .zero)
     }
 
     /// The plugin's health check failure; nil if it is healthy. The result is cached briefly.
