@@ -47,6 +47,18 @@ struct LogTests {
         #expect(ClusterLayout(other).logFile == "/a/s/martlet.log")
     }
 
+    @Test func everyComponentCanBeNamed() throws {
+        let root = URL(filePath: #filePath).appending(path: "../../../../Sources/Assembly/Cluster").standardized.path
+        var names: Set<String> = []
+        for path in try FileManager.default.subpathsOfDirectory(atPath: root) where path.hasSuffix(".swift") {
+            let text = try String(contentsOfFile: "\(root)/\(path)", encoding: .utf8)
+            for part in text.components(separatedBy: "ogger.of(\"").dropFirst() {
+                names.insert(part.components(separatedBy: "\"")[0])
+            }
+        }
+        #expect(names.contains("kubelet") && names.subtracting(LogQuery.components) == [])
+    }
+
     @Test(.isolatedMachine) func aComponentSaysThatItHasNoAPIServer() throws {
         let output = try IsolatedMachine.run(ShellScript.text("Log/a-component-says-that-it-has-no-api-server"))
         KubectlScript.compare(output, ["scheduler": "few lines", "controller-manager": "warning controller-manager"])

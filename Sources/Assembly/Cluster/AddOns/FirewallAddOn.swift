@@ -5,6 +5,7 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Linux
 internal import Logging
+internal import Logs
 internal import Proxy
 
 /// Lets the cluster's own traffic through the firewalls that other programs keep on the machine.
@@ -100,9 +101,10 @@ private struct FirewallPasses {
             }
             let traffic = survey.isEmpty ? nil : self.traffic(nodes: nodes)
             try await self.keeper.keep(traffic, addresses: self.options.nodeAddresses)
-        } catch  where !Task.isCancelled {
-            self.logger.error("failed to open the firewall for the cluster", metadata: [LogKey.error: "\(error)"])
-        } catch {}
+            self.logger.succeeded(to: "open the firewall for the cluster")
+        } catch {
+            self.logger.failed(to: "open the firewall for the cluster", cause: error, level: .error, patience: .zero)
+        }
     }
 
     private func keepPolicy(_ survey: FirewallSurvey) throws {

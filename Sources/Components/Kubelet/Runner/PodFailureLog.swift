@@ -30,6 +30,8 @@ struct PodFailureLog {
         case .imagePulled(let name, let result): self.note("pull image", result, in: name, patience: .zero)
         case .containerStarted(let name, _, let failure):
             self.note("start container", cause: failure?.message, in: name, patience: .zero)
+            // The image may have been imported, or pulled for another pod.
+            self.note("pull image", cause: nil, in: name, patience: .zero)
         case .probed(let name, _, let kind, let outcome) where kind != .readiness:
             switch outcome {
             case .success: self.note("pass probe", cause: nil, in: name, patience: .zero)
