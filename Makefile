@@ -7,9 +7,9 @@ export PATH := /opt/swift/usr/bin:/usr/local/sbin:/usr/sbin:/sbin:$(PATH)
 # What building and running take, and what the tests and benchmarks try Martlet against.
 RUN_PACKAGES := runc containernetworking-plugins nftables iptables iproute2 haproxy ca-certificates tzdata
 PACKAGES := libnghttp2-dev libprotobuf-c-dev protobuf-c-compiler protobuf-compiler libprotobuf-dev liblmdb-dev libarchive-dev libcrypt-dev zlib1g-dev \
-    libyaml-dev libtomlplusplus-dev libjemalloc2 pkg-config python3 crun busybox-static $(RUN_PACKAGES)
+    libyaml-dev libsystemd-dev libtomlplusplus-dev libjemalloc2 pkg-config python3 crun busybox-static $(RUN_PACKAGES)
 PEERS := conntrack etcd-client etcd-server containerd skopeo docker-registry curl jq procps python3-websockets wrk wireguard-go wireguard-tools apparmor \
-    openssl python3-venv shellcheck
+    openssl python3-venv shellcheck dbus-daemon
 # Clients that Debian does not have in the versions that tests need (Tests/Testing/TestTools.swift).
 TOOLS := .build/tools/bin/kubectl .build/tools/debian/usr/bin/kubectl .build/tools/python/requirements.txt
 SUDO := $(shell [ "$$(id -u)" = 0 ] || echo sudo)

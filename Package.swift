@@ -128,6 +128,7 @@ let package = Package(
         systemLibrary("CArchive", pkgConfig: "libarchive", apt: "libarchive-dev"),
         systemLibrary("CZlib", pkgConfig: "zlib", apt: "zlib1g-dev"),
         systemLibrary("CYAML", pkgConfig: "yaml-0.1", apt: "libyaml-dev"),
+        systemLibrary("CSystemd", pkgConfig: "libsystemd", apt: "libsystemd-dev"),
         systemLibrary("CCrypt", pkgConfig: "libcrypt", apt: "libcrypt-dev"),
         .target(
             name: "CDescriptors",
@@ -162,6 +163,7 @@ let package = Package(
         library(.drivers, "Linux", ["CLinux", "Core"]),
         library(.drivers, "Signals"),
         library(.drivers, "Logs", ["Core", "Linux", logging]),
+        library(.drivers, "Systemd", ["CSystemd", "Core", "Linux"]),
         library(.drivers, "Identity", ["Core", "Documents", crypto, x509, jwt]),
         library(
             .drivers,
@@ -223,7 +225,7 @@ let package = Package(
             "Kubelet",
             [
                 "Core", "Documents", "Wire", "KubernetesAPI", "APIRules", "Linux", "Identity", "Transport", "RPC",
-                "KubernetesClient", nio, nioPosix, "Logs", logging,
+                "KubernetesClient", nio, nioPosix, "Logs", "Systemd", logging,
             ]
         ),
         library(
@@ -231,7 +233,7 @@ let package = Package(
             "Runtime",
             [
                 "CLinux", "CTOML", "Core", "Documents", "Wire", "Streams", "Linux", "Transport", "RPC", "Archives", nio,
-                nioPosix, crypto, "Logs", logging,
+                nioPosix, crypto, "Logs", "Systemd", logging,
             ]
         ),
         library(.components, "Shim", ["Core", "Wire", "Linux"]),
@@ -281,8 +283,7 @@ let package = Package(
                 "Core", "Documents", "Wire", "KubernetesAPI", "DNSMessages", "Linux", "Signals", "Identity",
                 "Transport", "RPC", "Archives", "Store", "KubernetesClient", "APIServer", "Scheduler", "Controllers",
                 "Kubelet", "Runtime", "Proxy", "DNS", "Ingress", "LocalVolumes", "Balancer", nio, arguments, "Logs",
-                logging,
-                crypto, cryptoExtras, "CCrash",
+                logging, crypto, cryptoExtras, "CCrash", "Systemd",
             ]
         ),
         library(
@@ -299,7 +300,7 @@ let package = Package(
             "Benchmarks",
             [
                 "Core", "Documents", "Wire", "KubernetesAPI", "Linux", "Identity", "Transport", "RPC",
-                "KubernetesClient", "Runtime", "Cluster", nio, arguments, logging,
+                "KubernetesClient", "Runtime", "Cluster", "Systemd", nio, arguments, logging,
             ]
         ),
         library(
@@ -416,7 +417,8 @@ let package = Package(
             "KubeletTests",
             [
                 "Core", "Documents", "Wire", "KubernetesAPI", "Linux", "Identity", "Transport", "RPC", "Store",
-                "KubernetesClient", "APIServer", "Controllers", "Kubelet", "TestSupport", nio, logging,
+                "KubernetesClient", "APIServer", "Controllers", "Kubelet", "TestSupport", "CSystemd", "Systemd", nio,
+                logging,
             ],
             resources: [.copy("Transcripts")]
         ),

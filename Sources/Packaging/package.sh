@@ -22,6 +22,8 @@ ln -s martlet "$usr/bin/mctl"
 cp "$here/martlet.service" "$usr/lib/systemd/system"
 # Of the files that match a link, the first by name counts.
 install -D -m 644 "$here/martlet.network" "$usr/lib/systemd/network/00-martlet.network"
+# Of the files that set a value, the last by name counts.
+install -D -m 644 "$here/logind.conf" "$usr/lib/systemd/logind.conf.d/zz-martlet.conf"
 install -D -m 644 "$here/network-manager.conf" "$usr/lib/NetworkManager/conf.d/martlet.conf"
 
 for name in martlet mctl; do

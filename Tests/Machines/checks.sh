@@ -79,7 +79,8 @@ upgrades() {
 reinstalls() { survives apt_get install --reinstall ./upgrade.deb; }
 
 purges() {
-    apt_get purge martlet
+    apt_get purge martlet | tee purge.log
+    grep 'persistent volume in /var/lib/martlet/volumes/' purge.log
     not pgrep -a 'martlet|containerd-shim|haproxy|busybox'
     not grep martlet /proc/mounts
     not grep martlet <<< "$(ip -br link; nft list tables)"
@@ -205,6 +206,98 @@ comes_back() {
     confines_by_apparmor
 }
 
+# systemd
+
+runs_as_the_unit() {
+    prints enabled systemctl is-enabled martlet
+    eventually prints Ready systemctl show -P StatusText martlet
+}
+
+notifies() {
+    runs_as_the_unit
+    prints notify systemctl show -P Type martlet
+    prints 3min systemctl show -P WatchdogUSec martlet
+    eventually holds_the_inhibitor
+    prints 't 125000000' busctl get-property org.freedesktop.login1 /org/freedesktop/login1 \
+        org.freedesktop.login1.Manager InhibitDelayMaxUSec
+}
+
+holds_the_inhibitor() { [[ $(systemd-inhibit --list) = *kubelet*delay* ]]; }
+
+uses_the_systemd_driver() {
+    local process
+    grep -E '^0::/martlet\.slice/.*\.slice/martlet-pod-[0-9a-f]+\.scope/' "/proc/$(server_processes | tail -n 1)/cgroup"
+    for process in $(pgrep 'martlet-shim|haproxy|busybox'); do
+        not grep martlet.service "/proc/$process/cgroup"
+        not grep -zE '^(NOTIFY_SOCKET|WATCHDOG_)' "/proc/$process/environ"
+    done
+}
+
+leaves_nothing_in_the_unit() { not grep -iE 'unclean|left-over|remains running' <<< "$(journalctl -b -u martlet)"; }
+
+has_restarted() { [ "$(systemctl show -P NRestarts martlet)" != 0 ]; }
+
+hangs_until_replaced() {
+    kill -STOP "$(systemctl show -P MainPID martlet)"
+    eventually has_restarted
+}
+
+is_watched() {
+    local settings=/run/systemd/system/martlet.service.d
+    mkdir -p $settings
+    printf '[Service]\nWatchdogSec=30\nTimeoutAbortSec=1\n' > $settings/watchdog.conf
+    systemctl daemon-reload
+    systemctl restart martlet
+    survives hangs_until_replaced
+    grep 'Watchdog timeout' <<< "$(journalctl -b -u martlet)"
+    rm -r $settings
+    systemctl daemon-reload
+    survives systemctl restart martlet
+}
+
+# The time from the command to the start of the next kernel, which leaves the boot out. The journal would not do: it
+# ends before systemd waits for the processes that are in no unit.
+shutdown_seconds() { echo $(($(awk '/^btime/ { print $2 }' /proc/stat) - $(cat shutdown-began))); }
+
+notes_the_shutdown_time() {
+    shutdown_seconds > shutdown-without-pods
+    runs_as_the_unit
+}
+
+shut_down_quickly() { [ "$(shutdown_seconds)" -le $(($(cat shutdown-without-pods) + 10)) ]; }
+
+runs_parting_pods() {
+    mctl apply -f - << 'END'
+apiVersion: v1
+kind: Pod
+metadata: {name: stubborn}
+spec:
+  terminationGracePeriodSeconds: 1
+  containers: [{name: stubborn, image: "martlet.local/hello:1", command: [busybox, sleep, "99999"]}]
+---
+apiVersion: v1
+kind: Pod
+metadata: {name: polite}
+spec:
+  containers:
+  - name: polite
+    image: martlet.local/hello:1
+    command: [sh, -c, 'trap exit TERM; sleep 99999 & wait']
+    lifecycle: {preStop: {exec: {command: [/bin/busybox, wget, -qO, /data/farewell, "http://server"]}}}
+    volumeMounts: [{name: data, mountPath: /data}]
+  volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]
+END
+    eventually is_ready pod/stubborn
+    eventually is_ready pod/polite
+    eventually holds_the_inhibitor
+}
+
+ran_the_hook() {
+    prints hello in_pod server cat /data/farewell
+    eventually is_ready pod/stubborn
+    eventually is_ready pod/polite
+}
+
 # Two nodes
 
 founds_a_cluster() {
@@ -218,7 +311,7 @@ imports_an_image() {
     dpkg-deb --extract /var/cache/apt/archives/busybox-static_*.deb root
     tar -C root -cf layer.tar bin
     layer=sha256:$(sha256sum < layer.tar | cut -c 1-64)
-    echo '{"architecture":"amd64","os":"linux","rootfs":{"type":"layers","diff_ids":["'"$layer"'"]}}' > config.json
+    echo '{"architecture":"'"$(dpkg --print-architecture)"'","os":"linux","rootfs":{"type":"layers","diff_ids":["'"$layer"'"]}}' > config.json
     echo '[{"Config":"config.json","RepoTags":["martlet.local/client:1"],"Layers":["layer.tar"]}]' > manifest.json
     tar -cf image.tar manifest.json config.json layer.tar
     martlet image import image.tar

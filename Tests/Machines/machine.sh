@@ -103,7 +103,7 @@ case $command in
     reboot)
         boot=$(remote cat /proc/sys/kernel/random/boot_id)
         # The connection may end before the command does.
-        remote systemctl reboot || true
+        remote "date +%s > shutdown-began; ${2:-systemctl reboot}" || true
         await_boot "$boot" ;;
     power-cut) for each; do choose "$each" && power_cut; done ;;
     stop) for each; do choose "$each" && power_cut && rm -f "$directory/disk"; done ;;

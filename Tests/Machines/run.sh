@@ -41,7 +41,10 @@ boots() {
     machine start "$1" && machine copy "$1" "$here"/{checks.sh,workload.yaml} "$MACHINES"/*.deb &&
         on "$1" is_a_usual_debian
 }
-reboots() { machine reboot one && on one comes_back; }
+reboots_without_pods() { machine reboot one && on one notes_the_shutdown_time; }
+# Usage: reboots [COMMAND]
+reboots() { machine reboot one "$@" && on one comes_back; }
+reboots_with_parting_pods() { on one runs_parting_pods && reboots 'systemctl reboot'; }
 loses_power() { machine power-cut one && machine start one && on one comes_back; }
 joins() { machine ssh two "$(machine ssh one martlet token create --print-join-command)" && on two imports_an_image; }
 
@@ -60,9 +63,12 @@ require "the package installs, and starts nothing" on one installs
 check "Debian's busybox stays" on one keeps_busybox
 check "Debian's HAProxy does not run" on one leaves_no_haproxy_running
 require "the unit starts a node" on one starts
+check "the unit notifies systemd, and keeps that from its children" on one notifies
+require "the node is back after a reboot without pods" reboots_without_pods
 require "the sample answers" on one runs_the_sample
 require "a pod with a claim answers by Service name, NodePort and Ingress" on one runs_the_workload
 check "limits reach the cgroup" on one applies_limits
+check "pods are in slices and scopes of systemd" on one uses_the_systemd_driver
 check "a container over its limit is OOMKilled" on one names_the_oom_kill
 check "AppArmor confines containers" on one confines_by_apparmor
 check "a claim's size is enforced" on one enforces_the_quota
@@ -70,18 +76,25 @@ check "a NetworkPolicy is enforced" on one enforces_a_policy
 check "pods get the name servers behind systemd-resolved" on one uses_the_servers_of_resolved
 check "pods and limits survive daemon-reload" on one survives_daemon_reload
 for unit in martlet nftables; do check "pods survive a restart of $unit" on one survives_restart_of $unit; done
+check "the restart left no process in the unit" on one leaves_nothing_in_the_unit
+check "the watchdog replaces a supervisor that hangs" on one is_watched
 check "systemd-networkd restarts, and leaves Martlet's links alone" on one is_left_alone_by_networkd
 check "pods survive an upgrade" on one upgrades
 check "pods survive reinstalling" on one reinstalls
 check "a failed pull is logged as a warning" on one logs_a_failed_pull
-require "pods and data are back after a reboot" reboots
+require "pods and data are back after a reboot" reboots_with_parting_pods
 check "martlet logs shows it after the reboot" on one shows_the_failed_pull
+check "the pods delayed the reboot by at most 10 s" on one shut_down_quickly
+check "a preStop hook reached a Service and wrote to its volume" on one ran_the_hook
+require "they are back after a reboot that bypasses logind" reboots 'systemctl start --no-block reboot.target'
+check "the pods delayed that by at most 10 s, too" on one shut_down_quickly
 require "pods and data are back after a power cut" loses_power
 check "apt purge leaves only the volumes" on one purges
 check "apt purge unloads the AppArmor profile" on one unloads_the_profile
 
 require "a HAProxy that is in use outlives the installation" on one leaves_a_configured_haproxy_running
 require "init makes a cluster with WireGuard" on one founds_a_cluster
+check "init has handed the node to the unit" on one runs_as_the_unit
 require "a second machine boots" boots two
 require "the package installs there" on two installs
 require "it joins" joins

@@ -47,7 +47,7 @@ struct BusyboxImage {
         let config = try Self.store(
             Array(
                 """
-                {"architecture":"amd64","os":"linux","config":\(process),\
+                {"architecture":"\(ImagePlatform.current.architecture)","os":"linux","config":\(process),\
                 "rootfs":{"type":"layers","diff_ids":["\(diffID)"]}}
                 """.utf8
             ),

@@ -12,11 +12,11 @@ enum ModuleMap {
     static let layers: [[String]] = [
         [
             "CNGHTTP2", "CProtobufC", "CLMDB", "CArchive", "CCrypt", "CZlib", "CYAML", "CMessages", "CLinux", "CTOML",
-            "CCrash",
+            "CCrash", "CSystemd",
         ],
         ["Core", "Documents", "CEL", "Wire", "KubernetesAPI", "APIRules"],
         ["HTTP2", "Streams", "Raft", "MVCC", "DNSMessages"],
-        ["Linux", "Signals", "Logs", "Identity", "Transport", "RPC", "Archives", "Storage"],
+        ["Linux", "Signals", "Logs", "Systemd", "Identity", "Transport", "RPC", "Archives", "Storage"],
         ["Store", "KubernetesClient", "ControllerRuntime"],
         [
             "APIServer", "Scheduler", "Controllers", "Kubelet", "Runtime", "Shim", "Proxy", "DNS", "LocalVolumes",
@@ -31,6 +31,7 @@ enum ModuleMap {
         "KubernetesAPI": ["CEL"],
         "Store": ["KubernetesAPI", "APIRules"],
         "Runtime": ["KubernetesAPI", "APIRules"],
+        "Shim": ["Systemd"],
         "KubernetesClient": ["APIRules"],
         "ControllerRuntime": ["APIRules"],
         "Proxy": ["APIRules"],

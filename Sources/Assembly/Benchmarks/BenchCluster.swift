@@ -38,9 +38,9 @@ final class BenchCluster {
     }
 
     /// Starts a subcommand for this cluster. Its errors are shown; it has no terminal to ask at.
-    private func launch(_ command: String) throws -> ServerProcess {
+    private func launch(_ command: String, _ more: [String] = []) throws -> ServerProcess {
         let errors = try Descriptor(duplicating: 2)
-        let process = ServerProcess("the cluster", program: self.program, [command] + self.flags, errors: errors)
+        let process = ServerProcess("the cluster", program: self.program, [command] + self.flags + more, errors: errors)
         try process.start()
         return process
     }
@@ -72,10 +72,11 @@ final class BenchCluster {
     func options() throws -> ClusterOptions { try ClusterLocation.parse(self.flags).options() }
 
     /// Starts the cluster and returns the time until its API server and node were ready.
-    func start() async throws -> Duration {
+    /// - Parameter flags: further flags of `martlet up`.
+    func start(_ flags: [String] = []) async throws -> Duration {
         let clock = ContinuousClock()
         let start = clock.now
-        self.process = try self.launch("up")
+        self.process = try self.launch("up", flags)
         let deadline = start + .seconds(60)
         while clock.now < deadline {
             try self.process?.check()

@@ -22,6 +22,7 @@ struct ClusterBench {
             throw error
         }
         try await cluster.remove()
+        report(try await CgroupDriverBench(pods: self.pods).run())
     }
 
     private func measure(_ cluster: BenchCluster, _ report: @Sendable (String) -> Void) async throws {

@@ -59,7 +59,11 @@ static uint32_t hardware_crc32c(uint32_t crc, const unsigned char *bytes, size_t
 static int has_hardware(void) {
     return __builtin_cpu_supports("sse4.2");
 }
-#elif defined(__aarch64__) && defined(__ARM_FEATURE_CRC32)
+#elif defined(__aarch64__)
+#include <sys/auxv.h>
+
+/* The first version of the architecture, which compilers assume, leaves the instruction optional. */
+__attribute__((target("crc")))
 static uint32_t hardware_crc32c(uint32_t crc, const unsigned char *bytes, size_t count) {
     for (; count >= 8; bytes += 8, count -= 8) {
         uint64_t word;
@@ -73,7 +77,7 @@ static uint32_t hardware_crc32c(uint32_t crc, const unsigned char *bytes, size_t
 }
 
 static int has_hardware(void) {
-    return 1;
+    return (getauxval(AT_HWCAP) & HWCAP_CRC32) != 0;
 }
 #else
 static uint32_t hardware_crc32c(uint32_t crc, const unsigned char *bytes, size_t count) {

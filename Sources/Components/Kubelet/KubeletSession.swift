@@ -196,6 +196,7 @@ final class KubeletSession: Sendable {
             group.addPart("shutdown manager") {
                 await ShutdownManager(
                     context: self.context,
+                    cluster: self.tools.cluster,
                     shutdown: self.shutdown,
                     statusWakeup: self.tools.statusWakeup,
                     pods: self.pods,
@@ -229,7 +230,7 @@ final class KubeletSession: Sendable {
     /// The time for which node shutdown is inhibited; nil if it is not.
     private var shutdownDelay: Duration? {
         let periods = self.context.configuration.shutdownPeriods
-        return periods.isEmpty ? nil : periods.reduce(.zero) { $0 + $1.duration }
+        return periods.isEmpty ? nil : periods.reduce(ShutdownManager.reportTimeout) { $0 + $1.duration }
     }
 
     /// Starts everything that talks to the API server.

@@ -1,4 +1,5 @@
 internal import Linux
+internal import Systemd
 
 /// The configuration of the container runtime; the defaults are those of `martlet up`.
 package struct RuntimeConfiguration: Sendable {
@@ -22,6 +23,8 @@ package struct RuntimeConfiguration: Sendable {
     package var cniBinDirs: [String]
     /// Containers of sandboxes without a cgroup parent go below this group.
     package var cgroupParent: String
+    /// True if the kubelet is told to use the systemd cgroup driver, unless pods run with the other one.
+    package var prefersSystemdCgroups = UnitManager.system != nil
     /// The directory that configures registry mirrors, laid out as containerd's `certs.d`; no mirrors if it does not
     /// exist.
     package var registryConfigPath: String

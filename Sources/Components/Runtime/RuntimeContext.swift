@@ -1,6 +1,7 @@
 internal import Core
 internal import Linux
 internal import Logging
+internal import Systemd
 
 /// The runtime's configuration and its host, which every part may read and none changes.
 final class RuntimeContext: Sendable {
@@ -8,6 +9,8 @@ final class RuntimeContext: Sendable {
     let paths: RuntimePaths
     let system: any SystemCalls
     let host: SpecificationBuilder.Host
+    /// The machine's systemd, if it has one.
+    let units = UnitManager.system
     let clock: any WallClock
     let logger: Logger
 

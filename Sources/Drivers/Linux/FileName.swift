@@ -39,7 +39,7 @@ package struct FileName {
 
     /// `.` or `..`.
     private var isDots: Bool {
-        let dot = CChar(bitPattern: UInt8(ascii: "."))
+        let dot = CChar(truncatingIfNeeded: UInt8(ascii: "."))
         return self.bytes.count <= 3 && self.bytes.count > 1 && self.bytes.dropLast().allSatisfy { $0 == dot }
     }
 }

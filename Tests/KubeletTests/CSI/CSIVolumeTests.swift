@@ -110,7 +110,7 @@ struct CSIVolumeTests {
 
     @Test(.enabled(if: getuid() == 0, "needs root")) func noNameOrDepthLeavesOwnershipHalfDone() throws {
         try Scratch.with { scratch in
-            let latin = Array("\(scratch)/caf".utf8CString.dropLast()) + [CChar(bitPattern: 0xE9), 0]
+            let latin = Array("\(scratch)/caf".utf8CString.dropLast()) + [CChar(truncatingIfNeeded: 0xE9), 0]
             close(creat(latin, 0o600))
             var status = stat()
             try VolumeOwnership(group: 2000, isReadOnly: false, onlyOnMismatch: true).apply(to: scratch)

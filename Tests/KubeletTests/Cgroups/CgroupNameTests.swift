@@ -1,4 +1,5 @@
 import KubernetesAPI
+import Systemd
 import Testing
 import Wire
 
@@ -55,20 +56,20 @@ struct CgroupNameTests {
             memoryBytes: 4096,
             processes: 7
         )
-        func lines(_ settings: CgroupSettings, isUnified: Bool) -> [String] {
-            SystemdCgroupWriter.properties(of: settings, isUnified: isUnified).dropFirst(3).map {
-                "\($0.name) \($0.type) \($0.value)"
+        func numbers(_ settings: CgroupSettings, isUnified: Bool) -> [String: UInt64] {
+            SystemdCgroupWriter.properties(of: settings, isUnified: isUnified).compactMapValues {
+                if case .uint64(let number) = $0 { number } else { nil }
             }
         }
         #expect(
-            lines(settings, isUnified: true)
-                == ["CPUWeight t 39", "CPUQuotaPerSecUSec t 20000", "MemoryMax t 4096", "TasksMax t 7"]
+            numbers(settings, isUnified: true)
+                == ["CPUWeight": 39, "CPUQuotaPerSecUSec": 20000, "MemoryMax": 4096, "TasksMax": 7]
         )
         #expect(
-            lines(settings, isUnified: false)
-                == ["CPUShares t 1024", "CPUQuotaPerSecUSec t 20000", "MemoryLimit t 4096", "TasksMax t 7"]
+            numbers(settings, isUnified: false)
+                == ["CPUShares": 1024, "CPUQuotaPerSecUSec": 20000, "MemoryLimit": 4096, "TasksMax": 7]
         )
         let free = CgroupSettings(cpuQuotaMicroseconds: -1, cpuPeriodMicroseconds: 100_000)
-        #expect(lines(free, isUnified: true) == ["CPUQuotaPerSecUSec t 18446744073709551615"])
+        #expect(numbers(free, isUnified: true) == ["CPUQuotaPerSecUSec": .max])
     }
 }

@@ -21,15 +21,60 @@ struct ShutdownPlanTests {
             self.pod("dns", priority: 2_000_000_000, grace: 60), self.pod("web", grace: 60),
             self.pod("quick", priority: 5, grace: 1), self.pod("low", priority: -7),
         ]
-        let expected = [
-            ShutdownPlan.Step(
-                graces: ["web": .seconds(20), "quick": .seconds(1), "low": .seconds(20)],
-                limit: .seconds(20)
-            ),
-            ShutdownPlan.Step(graces: ["dns": .seconds(10)], limit: .seconds(10)),
-        ]
-        #expect(ShutdownPlan(pods, periods).steps == expected)
-        #expect(ShutdownPlan(pods, []).steps.isEmpty)
+        let steps = ShutdownPlan(pods, periods, hasOtherNodes: true).steps
+        #expect(steps.map { $0.stops.map(\.uid) } == [["web", "quick", "low"], ["dns"]])
+        #expect(steps.flatMap(\.stops).map(\.grace) == [20, 1, 20, 10].map { .seconds($0) })
+        #expect(steps.map(\.limit) == [.seconds(20), .seconds(10)])
+        #expect(ShutdownPlan(pods, [], hasOtherNodes: true).steps.isEmpty)
+    }
+
+    private func step(_ pods: [CoreV1.Pod], hasOtherNodes: Bool = true) throws -> ShutdownPlan.Step {
+        let periods = [ShutdownPeriod(priority: 0, duration: .seconds(90))]
+        return try #require(ShutdownPlan(pods, periods, hasOtherNodes: hasOtherNodes).steps.first)
+    }
+
+    private var hooked: CoreV1.Pod {
+        var pod = makePod("a")
+        pod.spec.containers[0].lifecycle = CoreV1.Lifecycle { $0.preStop = CoreV1.LifecycleHandler() }
+        return pod
+    }
+
+    @Test func podsOutliveTheHooksOfOthersWhileTheirGracePeriodFits() throws {
+        let step = try self.step([self.hooked, self.pod("web", grace: 30)])
+        #expect(step.due(after: .seconds(59), areHooksOver: false).map(\.hasHook) == [true])
+        #expect(step.due(after: .seconds(60), areHooksOver: false).count == 2)
+        #expect(step.due(after: .seconds(1), areHooksOver: true).count == 2)
+    }
+
+    @Test(arguments: [
+        ("Always", "", true, "resumed"), ("OnFailure", "", true, "resumed"), ("Never", "", true, "failed"),
+        ("OnFailure", "Job", false, "failed"), ("Always", "DaemonSet", true, "resumed"),
+        ("Always", "ReplicaSet", true, "replaced"), ("Always", "ReplicaSet", false, "resumed"),
+    ]) func onlyPodsThatAreMeantToFinishFail(policy: String, owner: String, hasOtherNodes: Bool, fate: String) throws {
+        var pod = makePod("a", restartPolicy: policy)
+        let reference = MetaV1.OwnerReference { ($0.kind, $0.controller) = (owner, true) }
+        if !owner.isEmpty { pod.metadata.ownerReferences = [reference] }
+        #expect(try self.step([pod], hasOtherNodes: hasOtherNodes).stops.map { "\($0.fate)" } == [fate])
+    }
+
+    @Test func aSuspendedPodLeavesItsServicesStopsAndStays() {
+        var pod = SimulatedPod(self.hooked)
+        (pod.log, pod.slowHooks) = ([], true)
+        #expect(pod.condition(.ready)?.status == .true)
+        pod.feed(.suspended(grace: .seconds(7)))
+        #expect(pod.steps == ["hook a"])
+        #expect(pod.condition(.ready)?.status == .false)
+        pod.advance(by: .seconds(3))
+        pod.feed(.preStopRan(id: "c1"))
+        pod.advance(by: .seconds(600))
+        #expect(pod.steps == ["hook a", "stop a 4s"])
+        #expect(pod.status.phase == .running)
+        var next = pod.machine.pod
+        next.status = pod.status
+        #expect(SimulatedPod(next, runtime: pod.runtime).steps.last == "start a#1")
+        pod.feed(.resumed)
+        #expect(pod.steps.last == "start a#1")
+        #expect(pod.condition(.ready)?.status == .true)
     }
 
     @Test func podsThatAreOverNeedNoEnd() throws {
@@ -40,8 +85,7 @@ struct ShutdownPlanTests {
         ending.status.containerStatuses = [
             CoreV1.ContainerStatus { $0.state.running = CoreV1.ContainerStateRunning() }
         ]
-        let plan = ShutdownPlan([over, ending], [ShutdownPeriod(priority: 0, duration: .seconds(9))])
-        #expect(plan.steps == [ShutdownPlan.Step(graces: ["ending": .seconds(9)], limit: .seconds(9))])
+        #expect(try self.step([over, ending]).stops.map(\.uid) == ["ending"])
     }
 
     @Test func prioritiesMayHavePeriodsOfTheirOwn() throws {
@@ -50,8 +94,8 @@ struct ShutdownPlanTests {
         let pods = [("a", 9_999), ("b", 10_000), ("c", 2_000_000_000), ("d", -1)].map {
             self.pod($0.0, priority: Int32($0.1))
         }
-        let steps = ShutdownPlan(pods, periods).steps
-        #expect(steps.map { $0.graces.keys.sorted() } == [["a", "d"], ["b"], ["c"]])
+        let steps = ShutdownPlan(pods, periods, hasOtherNodes: true).steps
+        #expect(steps.map { $0.stops.map(\.uid) } == [["a", "d"], ["b"], ["c"]])
         #expect(steps.map(\.limit) == [.seconds(60), .seconds(180), .seconds(10)])
     }
 
@@ -91,12 +135,11 @@ struct ShutdownPlanTests {
     }
 
     @Test func nobodyComesInMeanwhile() {
-        let refusal = PodAdmission.refusal(of: self.pod("late"), under: [], isShuttingDown: true)
-        #expect(refusal?.reason == "NodeShutdown")
-        #expect(refusal?.message == "Pod was rejected: Pod was rejected as the node is shutting down.")
-        var old = self.pod("old")
-        old.status.startTime = MetaV1.Time(Instant(nanosecondsSinceEpoch: 1))
-        #expect(PodAdmission.refusal(of: old, under: [], isShuttingDown: true) == nil)
+        var pod = SimulatedPod(unseen: makePod("a"))
+        pod.feed(.suspended(grace: nil))
+        pod.feed(.desired(makePod("a")))
+        #expect(pod.steps.isEmpty)
+        #expect(pod.status.phase == .pending)
     }
 
     @Test func theNodeSaysThatItShutsDown() {

@@ -9,6 +9,7 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Linux
 internal import Scheduler
+internal import Systemd
 internal import Transport
 
 /// The settings that are parsed with the flags of the standalone components, so that they mean the same in both cases.
@@ -83,6 +84,7 @@ extension ClusterOptions {
             "--root-dir": layout.kubelet, "--pod-logs-dir": layout.podLogs, "--pod-manifest-path": layout.manifests,
             "--cluster-dns": self.dnsServiceAddress, "--cluster-domain": self.domain, "--address": self.anyAddress,
             "--port": "\(self.kubeletPort)", "--healthz-port": "0", "--cgroup-root": "/" + self.cgroupName,
+            "--cgroup-driver": self.externalRuntime == nil && UnitManager.system != nil ? "systemd" : "cgroupfs",
             "--seccomp-default": "\(self.seccompDefault)", "--pod-max-pids": "\(self.podProcessesMax)",
         ]
         let flags = try KubeletFlags.checked(SavedFlags.arguments(defaults) + self.arguments(of: .kubelet))
@@ -93,6 +95,7 @@ extension ClusterOptions {
             throw BootstrapError(.badOption, "kubelet: \(error)")
         }
         configuration.certificateDirectory = nil
+        configuration.hasOtherNodes = self.isMultiNode
         configuration.hasCloudProvider = self.hasCloudProvider
         configuration.features = self.features
         configuration.nodeLabels = self.marks.kubeletLabels

@@ -3,7 +3,12 @@ internal import Kubelet
 
 /// The kubelet flags for the cgroups of pods and of system daemons.
 struct KubeletCgroupFlags: ParsableArguments {
-    @Option(help: "Cgroup driver, unless the runtime reports its own: cgroupfs or systemd.")
+    @Option(
+        help: """
+            Cgroup driver, unless an external runtime reports its own: cgroupfs or systemd. With the built-in runtime \
+            under systemd, the default is systemd.
+            """
+    )
     var cgroupDriver = "cgroupfs"
     @Option(help: "Parent of kubepods, the cgroup of all pods.") var cgroupRoot = ""
     @Option(help: "Give pods cgroups grouped by QoS class: true or false.") var cgroupsPerQos = true

@@ -94,6 +94,7 @@ package struct NodeJoin {
         try await BackgroundProcess(layout: layout, console: console).start(
             options.upArguments(asVerboseAs: CommandLine.arguments)
         )
+        await ServiceUnit(options)?.takeOver(console: console, logger: logger)
     }
 
     /// Returns this machine's options, before those of the cluster are merged in.

@@ -196,6 +196,7 @@ struct NodeComponents: Sendable {
     private func runRuntime(_ attachments: AttachedPods?) async throws {
         try await self.keepNetworkConfiguration()
         var configuration = self.options.runtimeConfiguration
+        configuration.prefersSystemdCgroups = try self.options.kubeletConfiguration().cgroupDriver == .systemd
         configuration.networkObserver = attachments.map(NetworkPolicyGate.init)
         try await RuntimeService(configuration, clock: self.clock, logger: self.logger.of("runtime")).run()
     }

@@ -2,6 +2,7 @@ internal import ArgumentParser
 internal import Core
 internal import Linux
 package import Logging
+internal import Systemd
 
 /// The start of this machine's node, in the foreground or the background (`martlet up`).
 package struct NodeStart {
@@ -75,9 +76,16 @@ package struct NodeStart {
         options.inheritsListener = listener != nil
         let (console, logger, hasSample) = (Console(), self.logger, self.sample)
         if let local = LocalCluster(options) {
+            // This process only starts the nodes, and then exits.
+            ServiceNotifier.send(["READY=1"])
+            ServiceNotifier.disown()
             AsyncMain.run { try await local.start(configuration, console: console, withSample: hasSample) }
         }
         let layout = ClusterLayout(options)
+        if ServiceNotifier.isExpected, !self.detach, lock == nil, ProcessLock.holder(path: layout.pidFile) != nil {
+            console.line("Taking over from the node that runs in the background. Its pods keep running.")
+            try ForkedProcess.run { try await ProcessLock.endHolder(path: layout.pidFile) }
+        }
         let holder = lock == nil ? ProcessLock.holder(path: layout.pidFile) : nil
         let prepare: @Sendable () async throws -> Void = { [options, detach] in
             let running = holder.map { RunningCluster(options: options, process: $0, logger: logger) }

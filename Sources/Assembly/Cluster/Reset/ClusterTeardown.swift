@@ -53,6 +53,7 @@ package struct ClusterTeardown {
     /// Removes the cluster from the machine (`martlet reset`). Volumes with data stay unless `deletingVolumes` is true.
     package func reset(deletingVolumes: Bool) async throws {
         let layout = ClusterLayout(self.options)
+        try await ServiceUnit(self.options)?.disable(console: self.console)
         try await self.endProcesses(layout)
         let lock = Self.lock(layout)
         try await self.console.step("containers") {
@@ -92,6 +93,7 @@ package struct ClusterTeardown {
         try await self.console.step("control groups") {
             for addOn in self.options.addOns.all { try await addOn.removeFromHost(self.options) }
             try await ControlGroups.remove(self.options.cgroupName)
+            try await ControlGroups.removeSlice(self.options.cgroupName)
             do {
                 try await ControlGroups.remove(self.options.systemCgroupName)
             } catch {

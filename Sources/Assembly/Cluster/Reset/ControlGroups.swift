@@ -1,6 +1,7 @@
 internal import Core
 internal import Glibc
 internal import Linux
+internal import Systemd
 
 /// Removes cgroups from all of the machine's cgroup hierarchies.
 enum ControlGroups {
@@ -11,6 +12,14 @@ enum ControlGroups {
     /// Removes the group, with the groups below it, from every hierarchy.
     static func remove(_ name: String) async throws {
         for directory in Self.directories(of: name) { try await Self.removeTree(directory) }
+    }
+
+    /// Removes the slice that stands for the group with the systemd cgroup driver, and the slices below it.
+    static func removeSlice(_ name: String) async throws {
+        guard let manager = UnitManager.system else { return }
+        let slice = name.replacing("-", with: "_") + ".slice"
+        try await manager.stop(slice)
+        try await Self.remove(slice)
     }
 
     /// Kills the processes that are directly in the cgroup, other than this one.

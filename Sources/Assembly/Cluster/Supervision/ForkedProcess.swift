@@ -3,6 +3,7 @@ internal import CCrash
 internal import Dispatch
 internal import Glibc
 internal import Linux
+internal import Systemd
 
 /// Copies of this process, made by fork(2) without exec. They share the program's relocated tables, which are several
 /// MiB, start within a millisecond, and run the same build even after an upgrade has replaced its file.
@@ -16,6 +17,7 @@ enum ForkedProcess {
         if let child = try CurrentProcess.fork() { return child }
         martlet_end_with_parent()
         guard getppid() == parent else { CurrentProcess.exit(EXIT_FAILURE) }
+        ServiceNotifier.disown()
         var none = sigset_t()
         sigprocmask(SIG_SETMASK, &none, nil)
         do { try body() } catch { ProcessExit.exit(withError: error) }

@@ -4,10 +4,11 @@ internal import Glibc
 internal import KubernetesClient
 internal import Linux
 internal import Logging
+internal import Systemd
 
 /// The parent of a node's processes: it forks them, restarts those that end or hang, and writes their crash reports.
-/// It reads no object and talks only to the kernel, so that nothing in the cluster can end it. If it is killed, the
-/// kernel kills them.
+/// It reads no object and talks only to the kernel and systemd, so that nothing in the cluster can end it. If it is
+/// killed, the kernel kills them.
 ///
 /// State: confined to the only thread of its process (see `ForkedProcess`).
 final class ProcessSupervisor {
@@ -67,6 +68,7 @@ final class ProcessSupervisor {
         self.attempt("failed to read the list of objects that caused crashes") {
             self.ledger = try self.crashes.ledger()
         }
+        var report = ServiceReport(watchdogTimeout: ServiceNotifier.watchdogTimeout, now: self.clock.steady())
         while self.schedule.stop == nil || !self.running.isEmpty || !self.reporters.isEmpty {
             for role in self.schedule.takeDue(now: self.clock.steady()) where self.start(role, main) { didFork(role) }
             self.board.supervisor.publish(self.schedule.lives)
@@ -86,6 +88,7 @@ final class ProcessSupervisor {
                 self.board.supervisor.didStart()
                 didBecomeReady()
             }
+            ServiceNotifier.send(report.update(self.state, now: self.clock.steady()))
             // Errors such as a full disk are ignored, because the next iteration tries again.
             try? self.log.rotateIfLarge()
         }
@@ -93,6 +96,12 @@ final class ProcessSupervisor {
     }
 
     private var isReady: Bool { self.roles.allSatisfy { !$0.isNeededForReadiness || self.board[$0].hasStarted } }
+
+    private var state: ServiceReport.State {
+        if let stop = self.schedule.stop { return .stopping(hasFailed: stop.status != 0) }
+        guard self.schedule.isStarting else { return .ready }
+        return .starting(self.roles.filter { $0.isNeededForReadiness && !self.board[$0].hasStarted }.map(\.processName))
+    }
 
     private func wait(for reaper: Reaper) throws {
         let now = self.clock.steady()

@@ -141,7 +141,9 @@ package struct HAProxyProcess: Sendable {
         let directories = ["cpu", "memory", "pids", "name=systemd"].compactMap {
             layout.directory(cgroup, controller: $0)
         }
-        return Set(directories).sorted().filter { (try? Files.makeDirectories($0)) != nil }
+        // With hybrid cgroups, systemd tracks the processes of a service in the version 2 tree.
+        let tracked = layout.unified.map { ["\($0)/\(cgroup)"] } ?? []
+        return Set(directories + tracked).sorted().filter { (try? Files.makeDirectories($0)) != nil }
     }
 
     /// Runs the program until it has ended or become a daemon; returns its alerts if it fails.

@@ -17,8 +17,7 @@ struct PodAdmission: Sendable {
     func refusal(of pod: CoreV1.Pod, beside others: [CoreV1.Pod]) async -> PodEnd? {
         if pod.metadata.deletionTimestamp != nil || pod.status.isOver { return nil }
         let board = self.pressure.pressures
-        let isShuttingDown = self.shutdown.isShuttingDown
-        if let refusal = Self.refusal(of: pod, under: board, isShuttingDown: isShuttingDown) { return refusal }
+        if let refusal = Self.refusal(of: pod, under: board) { return refusal }
         // Running pods are checked too, because the allow list may have changed when the kubelet restarted.
         if let refusal = self.sysctls.refusal(of: pod) { return refusal }
         guard pod.status.startTime == nil else { return nil }
@@ -40,19 +39,12 @@ struct PodAdmission: Sendable {
         return NodeFit(node: node, others: others).answer(toResizeOf: pod)
     }
 
-    /// Returns the reason to reject a pod because of node pressure or shutdown; nil if it is admitted. Under memory
+    /// Returns the reason to reject a pod because of node pressure; nil if it is admitted. Under memory
     /// pressure alone, only BestEffort pods that do not tolerate it are rejected. Critical pods are admitted under any
-    /// pressure, but not during a shutdown.
-    static func refusal(
-        of pod: CoreV1.Pod,
-        under pressures: Set<NodePressure>,
-        isShuttingDown: Bool = false
-    ) -> PodEnd? {
+    /// pressure.
+    static func refusal(of pod: CoreV1.Pod, under pressures: Set<NodePressure>) -> PodEnd? {
         // A pod that has already started on this node was admitted earlier.
         guard pod.status.startTime == nil else { return nil }
-        if isShuttingDown {
-            return .rejection("NodeShutdown", "Pod was rejected as the node is shutting down.")
-        }
         guard !pressures.isEmpty, !EvictionRanking.isCritical(pod) else { return nil }
         if pressures == [.memory] {
             if CoreV1.PodQOSClass.of(pod.spec) != .bestEffort { return nil }

@@ -1,14 +1,12 @@
 internal import Core
 internal import Linux
+internal import Systemd
 
 /// Creates cgroups as systemd slices, because systemd would remove cgroups that it does not know. Settings that systemd
 /// does not manage are written to the cgroup files directly.
 struct SystemdCgroupWriter: CgroupWriter {
-    private static let manager = ["org.freedesktop.systemd1", "/org/freedesktop/systemd1"]
-    private static let interface = "org.freedesktop.systemd1.Manager"
-
     let files: CgroupFileWriter
-    var bus = SystemBus()
+    let manager: UnitManager
 
     func exists(_ group: CgroupName) async -> Bool { await self.files.exists(group) }
     func directories(in group: CgroupName) async -> Set<String> { await self.files.directories(in: group) }
@@ -16,31 +14,25 @@ struct SystemdCgroupWriter: CgroupWriter {
     func set(_ settings: CgroupSettings, of group: CgroupName) async throws {
         let unit = Self.unit(group)
         let properties = Self.properties(of: settings, isUnified: self.files.layout.isUnified)
-        let arguments = ["\(properties.count)"] + properties.flatMap { [$0.name, $0.type, $0.value] }
         if await self.exists(group) {
-            // The call fails for a cgroup that systemd does not know. Only its files are written then.
-            try? await self.call("SetUnitProperties", signature: "sba(sv)", arguments: [unit, "true"] + arguments)
+            try await self.manager.set(properties, of: unit)
         } else {
-            let fixed = ["Description", "s", "Kubernetes pods \(group)", "DefaultDependencies", "b", "false"]
-            let count = "\(properties.count + 2)"
-            try await self.call(
-                "StartTransientUnit",
-                signature: "ssa(sv)a(sa(sv))",
-                arguments: [unit, "replace", count] + fixed + arguments.dropFirst() + ["0"]
-            )
+            var all = properties
+            (all["Description"], all["DefaultDependencies"]) = (.string("Kubernetes pods \(group)"), .bool(false))
+            do {
+                try await self.manager.startTransient(unit, all)
+            } catch let error as BusError where error.name.hasSuffix(".UnitExists") {
+                try await self.manager.set(properties, of: unit)
+                try await self.manager.start(unit)
+            }
         }
         try await self.files.set(settings, of: group)
     }
 
     func remove(_ group: CgroupName) async throws {
-        // A slice that systemd has already dropped may still have its directories.
-        try? await self.call("StopUnit", signature: "ss", arguments: [Self.unit(group), "replace"])
+        try await self.manager.stop(Self.unit(group))
+        // systemd leaves the directories in the hierarchies that it does not manage.
         try await self.files.remove(group)
-    }
-
-    private func call(_ method: String, signature: String, arguments: [String]) async throws {
-        // The `--` keeps arguments, such as negative numbers, from being read as options.
-        _ = try await self.bus.output(["call", "--"] + Self.manager + [Self.interface, method, signature] + arguments)
     }
 
     /// The slice's name: the last part of its path.
@@ -48,20 +40,10 @@ struct SystemdCgroupWriter: CgroupWriter {
         group.path(.systemd).split(separator: "/").last.map(String.init) ?? "-.slice"
     }
 
-    /// A property of a unit, as D-Bus has it.
-    struct Property: Hashable {
-        var name: String
-        var type: String
-        var value: String
-    }
-
-    static func properties(of settings: CgroupSettings, isUnified: Bool) -> [Property] {
-        var properties = ["CPUAccounting", "MemoryAccounting", "TasksAccounting"].map {
-            Property(name: $0, type: "b", value: "true")
-        }
-        func add(_ name: String, _ value: UInt64) {
-            properties.append(Property(name: name, type: "t", value: "\(value)"))
-        }
+    static func properties(of settings: CgroupSettings, isUnified: Bool) -> UnitManager.Properties {
+        var properties = UnitManager.Properties()
+        for name in ["CPUAccounting", "MemoryAccounting", "TasksAccounting"] { properties[name] = .bool(true) }
+        func add(_ name: String, _ value: UInt64) { properties[name] = .uint64(value) }
         if let shares = settings.cpuShares {
             let value = isUnified ? CgroupSettings.weight(shares: shares) : shares
             add(isUnified ? "CPUWeight" : "CPUShares", UInt64(clamping: value))

@@ -68,6 +68,8 @@ extension Kubelet {
         package var groupsPods = true
         /// The cgroup driver, unless the runtime reports its own.
         package var cgroupDriver = CgroupDriver.cgroupfs
+        /// False in a cluster that no node can join, where a shutdown gains nothing by having pods replaced.
+        package var hasOtherNodes = true
         /// True if the CPU limits of containers and pods are enforced.
         package var enforcesCPULimits = true
         /// The maximum number of processes and threads per pod; -1 for no per-pod limit.

@@ -9,6 +9,10 @@ enum PodInput: Sendable {
     case removed
     /// The kubelet terminates the pod, or rejects it at admission.
     case ended(PodEnd)
+    /// The node shuts down: the containers stop, within this grace period at most, and the pod stays.
+    case suspended(grace: Duration?)
+    /// The shutdown was cancelled.
+    case resumed
     /// Something changed in the runtime. Without an event, the runtime must be queried to find out what.
     case runtimeChanged(RuntimeEvent?)
     /// A ConfigMap, Secret or Service that the pod refers to has changed.

@@ -51,7 +51,8 @@ extension PodMachine {
             failure: failure?.reason,
             isOver: isOver,
             isLeaving: self.phase.termination?.isDeleted ?? false,
-            now: wall
+            now: wall,
+            isSuspended: self.suspension != nil
         ).build()
         if self.node.features.has(.inPlacePodVerticalScaling) {
             status.resize = isOver ? .unset : self.resize.status

@@ -13,6 +13,8 @@ internal import Wire
 struct PodMachine: Sendable {
     let node: NodeFacts
     private(set) var phase = Phase.running
+    /// Non-nil while the containers of a running pod are stopped for a node shutdown. The next kubelet starts them.
+    private(set) var suspension: Termination?
     private(set) var desired: DesiredPod
     private(set) var runtime = PodRuntimeCache()
     private(set) var volumes = PodVolumes()
@@ -73,7 +75,9 @@ struct PodMachine: Sendable {
 
     private var canResize: Bool { self.node.features.has(.inPlacePodVerticalScaling) && !StaticPod.isStatic(self.pod) }
 
-    private var grace: Duration { self.desired.grace(atMost: self.phase.termination?.graceMax) }
+    private var grace: Duration {
+        self.desired.grace(atMost: self.phase.termination?.graceMax ?? self.suspension?.graceMax)
+    }
 
     /// The end of `activeDeadlineSeconds`.
     private var activeDeadline: Instant? {
@@ -88,6 +92,8 @@ struct PodMachine: Sendable {
         case .desired(let pod): self.desire(pod)
         case .removed: self.phase.delete()
         case .ended(let end): self.fail(with: end, into: &actions)
+        case .suspended(let grace): self.suspension = self.suspension ?? Termination(graceMax: grace)
+        case .resumed: self.suspension = nil
         case .runtimeChanged(nil): self.runtime.observe(into: &actions)
         case .runtimeChanged(let event?): self.runtime.receive(event)
         case .referencesChanged:
@@ -132,7 +138,7 @@ struct PodMachine: Sendable {
             self.stops.didRunPreStop(id)
             let container = self.runtime.observation?.containers.first { $0.id == id }
             // In a terminating pod, other containers may have to stop first.
-            guard self.phase.isRunning, let container else { return }
+            guard self.phase.isRunning, self.suspension == nil, let container else { return }
             self.stops.askRuntime(toStop: container, now: now, into: &actions)
         case .containerStopped(let id, let container):
             self.stops.didStop(id)
@@ -147,7 +153,9 @@ struct PodMachine: Sendable {
         case .resourcesApplied(let given, let result):
             self.containers.didResize(to: given)
             self.resize.didApply(result, now: now, into: &actions)
-        case .desired, .removed, .ended, .runtimeChanged, .referencesChanged, .observed, .objectDeleted, .timer: break
+        case .desired, .removed, .ended, .suspended, .resumed, .runtimeChanged, .referencesChanged, .observed,
+            .objectDeleted, .timer:
+            break
         }
     }
 
@@ -195,6 +203,12 @@ struct PodMachine: Sendable {
             actions.append(.event(.normal("DeadlineExceeded", text)))
         }
         self.containers.showImageBackOffs(of: self.desired, now: now, into: &actions)
+        if self.phase.isRunning, let suspension = self.suspension {
+            let deadline = suspension.deadline ?? now + self.grace
+            self.suspension?.deadline = deadline
+            _ = self.stopContainers(in: observation, now: now, into: &actions)
+            return
+        }
         // Each step may lead to the next phase, whose step then follows at once.
         if self.phase.isRunning { self.planRunning(for: observation, now: now, into: &actions) }
         guard !self.phase.isRunning else { return }
@@ -255,7 +269,8 @@ struct PodMachine: Sendable {
     private mutating func stopContainers(in observation: PodObservation, now: Instant, into actions: inout [PodAction])
         -> Bool
     {
-        let deadline = self.phase.shortenGrace(to: now + self.grace)
+        let latest = now + self.grace
+        let deadline = self.phase.shortenGrace(to: min(latest, self.suspension?.deadline ?? latest))
         let alive = observation.containers.reversed().filter { $0.state == .running || $0.state == .unknown }
         let requests = alive.map { self.stopRequest(for: $0, message: "Stopping container \($0.name)", by: deadline) }
         self.stops.stopAll(requests, of: self.desired, now: now, into: &actions)

@@ -49,6 +49,8 @@ final class PodManager: Sendable {
                 case .pod(let runner):
                     let refusal = await self.admission.refusal(of: runner.pod, beside: others(than: runner))
                     if refusal == nil { present.append(runner) }
+                    // A rejection would leave a dead pod behind, and its controller would only send the next one.
+                    if self.admission.shutdown.holdsNewPods { runner.send(.suspended(grace: nil)) }
                     group.addTask {
                         await runner.run(refusal: refusal)
                         await self.deleteIfSkipped(uid: runner.uid)
@@ -93,9 +95,13 @@ final class PodManager: Sendable {
     }
 
     /// Terminates a pod by the kubelet's own decision. An unknown pod is not an error.
-    func end(uid: String, _ end: PodEnd) {
-        self.runners.withLock { $0[uid] }?.send(.ended(end))
-    }
+    func end(uid: String, _ end: PodEnd) { self.send(.ended(end), uid: uid) }
+
+    /// Sends an input to a pod's machine. An unknown pod is not an error.
+    func send(_ input: PodInput, uid: String) { self.runners.withLock { $0[uid] }?.send(input) }
+
+    /// True if the API server has the pod's latest status, or the pod is unknown.
+    func isStatusWritten(uid: String) -> Bool { self.runners.withLock { $0[uid] }?.statuses.isWritten ?? true }
 
     /// Handles the removal of a Pod object.
     func remove(uid: String) {

@@ -1,14 +1,21 @@
 internal import Synchronization
 
-/// The flag for an imminent node shutdown: set by the shutdown manager, read by pod admission and node status
-/// reporting.
+/// The progress of a node shutdown: set by the shutdown manager, read by pod admission and node status reporting.
 ///
-/// State: `Mutex`.
+/// State: atomics.
 final class ShutdownBoard: Sendable {
-    private let state = Mutex(false)
+    private let holds = Atomic(false)
+    private let announces = Atomic(false)
 
+    /// True if pods that arrive are not started.
+    var holdsNewPods: Bool {
+        get { self.holds.load(ordering: .sequentiallyConsistent) }
+        set { self.holds.store(newValue, ordering: .sequentiallyConsistent) }
+    }
+
+    /// True if the Node is reported as not ready. That takes all its pods out of their Services.
     var isShuttingDown: Bool {
-        get { self.state.withLock { $0 } }
-        set { self.state.withLock { $0 = newValue } }
+        get { self.announces.load(ordering: .sequentiallyConsistent) }
+        set { self.announces.store(newValue, ordering: .sequentiallyConsistent) }
     }
 }

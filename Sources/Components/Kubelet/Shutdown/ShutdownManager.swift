@@ -2,92 +2,148 @@ internal import Core
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Logging
+internal import Systemd
 
-/// Ends the node's pods in good order when the machine shuts down.
+/// Stops the node's pods in good order when the machine shuts down.
 struct ShutdownManager: Sendable {
     let context: KubeletContext
+    let cluster: any PodCluster
     let shutdown: ShutdownBoard
     let statusWakeup: WakeupSignal
     let pods: PodManager
     let source: any ShutdownSource
 
+    /// The longest time that a shutdown waits for the API server, which may be down.
+    static let reportTimeout = Duration.seconds(3)
     private static let lookInterval = Duration.milliseconds(50)
     /// The retry backoff: a missing logind may appear later.
-    private static let pause = (first: Duration.seconds(5), max: Duration.seconds(300))
+    private static let pause = (first: Duration.seconds(1), max: Duration.seconds(300))
+
+    private var clock: any WallClock { self.context.clock }
 
     /// Watches until cancelled.
     func run() async {
         var pause = Self.pause.first
         while !Task.isCancelled {
+            let start = self.clock.steady()
             do {
                 try await self.source.follow { await self.handle($0) }
             } catch {
                 guard !Task.isCancelled else { return }
-                self.context.logger.warning(
+                // The bus itself stops during a shutdown.
+                let isExpected = (error as? BusError)?.isAbsence == true || self.shutdown.holdsNewPods
+                self.context.logger.log(
+                    level: isExpected ? .debug : .warning,
                     "failed to hold shutdown inhibitor lock",
                     metadata: [LogKey.error: "\(error)"]
                 )
             }
-            try? await self.context.clock.sleep(for: pause)
+            if self.clock.steady() - start > pause { pause = Self.pause.first }
+            try? await self.clock.sleep(for: pause)
             pause = min(pause * 2, Self.pause.max)
         }
     }
 
     private func handle(_ isShuttingDown: Bool) async {
+        self.shutdown.holdsNewPods = isShuttingDown
+        guard isShuttingDown else {
+            self.context.logger.notice("node shutdown was cancelled")
+            for pod in self.pods.pods { self.pods.send(.resumed, uid: pod.metadata.uid) }
+            return self.announce(false)
+        }
+        let (configuration, start) = (self.context.configuration, self.clock.steady())
+        let plan = ShutdownPlan(
+            self.pods.pods,
+            configuration.shutdownPeriods,
+            hasOtherNodes: configuration.hasOtherNodes
+        )
+        let stops = plan.steps.flatMap(\.stops)
+        self.context.logger.notice("graceful node shutdown started", metadata: ["pods": "\(stops.count)"])
+        var reporting = Self.reportTimeout
+        for step in plan.steps {
+            await self.stop(step)
+            // This is done in each step, because a volume's driver may be among the pods of the next.
+            let begin = self.clock.steady()
+            await self.report(step.stops, timeout: reporting)
+            reporting = max(.zero, reporting - (self.clock.steady() - begin))
+        }
+        self.announce(true)
+        let duration = self.clock.steady() - start
+        self.context.logger.notice("graceful node shutdown finished", metadata: [LogKey.duration: "\(duration)"])
+    }
+
+    private func announce(_ isShuttingDown: Bool) {
+        guard self.shutdown.isShuttingDown != isShuttingDown else { return }
         self.shutdown.isShuttingDown = isShuttingDown
         self.statusWakeup.signal()
-        guard isShuttingDown else { return }
-        let plan = ShutdownPlan(self.pods.pods, self.context.configuration.shutdownPeriods)
-        self.context.logger.info("graceful node shutdown started", metadata: ["steps": "\(plan.steps.count)"])
-        for step in plan.steps { await self.end(step) }
     }
 
-    /// Terminates the pods of one step and waits for them, at most for the step's time limit.
-    private func end(_ step: ShutdownPlan.Step) async {
-        for uid in step.graces.keys.sorted() {
-            let end = PodEnd(
-                reason: ShutdownPlan.reason,
-                message: ShutdownPlan.message,
-                grace: step.graces[uid] ?? .zero,
-                isDisruption: true
-            )
-            self.pods.end(uid: uid, end)
-        }
-        let deadline = self.context.clock.steady() + step.limit
-        while self.context.clock.steady() < deadline, !Task.isCancelled {
-            let isAnyLeft = step.graces.keys.contains { uid in
-                self.pods.pod(uid: uid).map { !$0.status.isOver } ?? false
+    /// Stops the pods of one step and waits for them, at most for the step's time limit.
+    private func stop(_ step: ShutdownPlan.Step) async {
+        let start = self.clock.steady()
+        var begun: Set<String> = []
+        while !Task.isCancelled {
+            let (elapsed, left) = (self.clock.steady() - start, step.stops.filter { !self.hasStopped($0) })
+            let areHooksOver = !left.contains(where: \.hasHook)
+            if areHooksOver { self.announce(true) }
+            for stop in step.due(after: elapsed, areHooksOver: areHooksOver) where begun.insert(stop.uid).inserted {
+                let end = PodEnd(
+                    reason: ShutdownPlan.reason,
+                    message: ShutdownPlan.message,
+                    grace: stop.grace,
+                    isDisruption: true
+                )
+                self.pods.send(stop.fate == .failed ? .ended(end) : .suspended(grace: stop.grace), uid: stop.uid)
             }
-            guard isAnyLeft else { return }
-            try? await self.context.clock.sleep(for: Self.lookInterval)
+            guard !left.isEmpty, elapsed < step.limit else { return }
+            try? await self.clock.sleep(for: Self.lookInterval)
         }
     }
-}
 
-/// The order in which pods are terminated at node shutdown: lowest priority first, and all pods of one period together.
-/// Pure.
-struct ShutdownPlan: Equatable {
-    static let reason = "Terminated"
-    static let message = "Pod was terminated in response to imminent node shutdown."
-
-    /// Pods that end together.
-    struct Step: Equatable {
-        /// Each pod's grace period, by UID: that of the shutdown period, or the pod's own if it is shorter.
-        var graces: [String: Duration]
-        /// The timeout for all of these pods to terminate.
-        var limit: Duration
+    private func hasStopped(_ stop: ShutdownPlan.Stop) -> Bool {
+        guard let status = self.pods.pod(uid: stop.uid)?.status else { return true }
+        guard stop.fate != .failed else { return status.isOver }
+        let containers = status.initContainerStatuses + status.containerStatuses + status.ephemeralContainerStatuses
+        return !containers.contains { $0.state.running != nil }
     }
 
-    let steps: [Step]
-
-    /// - Parameter periods: by strictly ascending priority. Pods below the lowest priority belong to the first period.
-    init(_ pods: [CoreV1.Pod], _ periods: [ShutdownPeriod]) {
-        var graces = [[String: Duration]](repeating: [:], count: periods.count)
-        for pod in pods where !pod.status.isOver && !periods.isEmpty {
-            let index = periods.lastIndex { $0.priority <= pod.spec.priority ?? 0 } ?? 0
-            let wanted = Duration.wished(seconds: pod.spec.terminationGracePeriodSeconds ?? 30)
-            graces[index][pod.metadata.uid] = min(wanted, periods[index].duration)
+    /// Waits until the API server has the pods' last statuses, and deletes the pods that are to be replaced.
+    private func report(_ stops: [ShutdownPlan.Stop], timeout: Duration) async {
+        await withTaskGroup(of: Void.self) { group in
+            group.addTask { try? await self.clock.sleep(for: timeout) }
+            group.addTask {
+                do {
+                    try await self.wait { stops.allSatisfy { self.pods.isStatusWritten(uid: $0.uid) } }
+                    try await self.replace(stops.filter { $0.fate == .replaced && self.hasStopped($0) })
+                } catch {
+                    self.context.logger.warning(
+                        "failed to report the pods that the shutdown has stopped",
+                        metadata: [LogKey.error: Task.isCancelled ? "the API server took too long" : "\(error)"]
+                    )
+                }
+            }
+            await group.next()
+            group.cancelAll()
         }
-        self.steps = zip(graces, periods).filter { !$0.0.isEmpty }.map { Step(graces: $0.0, limit: $0.1.duration) }
+    }
+
+    private func replace(_ stops: [ShutdownPlan.Stop]) async throws {
+        guard !stops.isEmpty else { return }
+        // Without the taint, the replacements could be scheduled to this node.
+        try await self.wait {
+            try await self.cluster.node(self.context.node.name)?.spec.taints
+                .contains { $0.key == "node.kubernetes.io/not-ready" } ?? true
+        }
+        try await withThrowingDiscardingTaskGroup { group in
+            for pod in stops.compactMap({ self.pods.pod(uid: $0.uid) }) {
+                group.addTask { try await self.cluster.delete(pod) }
+            }
+        }
+        // A pod is forgotten when its volumes are unmounted, which lets another node attach them.
+        try await self.wait { !stops.contains { self.pods.knows(uid: $0.uid) } }
+    }
+
+    private func wait(until condition: () async throws -> Bool) async throws {
+        while try await !condition() { try await self.clock.sleep(for: Self.lookInterval) }
     }
 }

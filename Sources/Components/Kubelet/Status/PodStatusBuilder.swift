@@ -20,6 +20,8 @@ struct PodStatusBuilder {
     let isOver: Bool
     let isLeaving: Bool
     let now: Instant
+    /// True if the containers are stopped for a node shutdown. They are not ready then, even while they still run.
+    var isSuspended = false
 
     /// The sandbox that containers run in.
     private var sandbox: ObservedSandbox? {
@@ -137,7 +139,7 @@ struct PodStatusBuilder {
             if track.role == .ephemeral { return status }
             let isTracked = track.probes?.containerID == latest.id
             status.started = isTracked ? track.probes?.isStarted ?? false : false
-            status.ready = isTracked && track.role != .initial ? track.probes?.isReady ?? false : false
+            status.ready = isTracked && track.role != .initial && !self.isSuspended && track.probes?.isReady == true
         case .exited:
             self.fillExited(&status, container: container, latest: latest, track: track)
         case .running, .created, .unknown:

@@ -25,6 +25,9 @@ final class StatusWriter: Sendable {
     private let manager = Mutex(StatusManager())
     private let wakeup = WakeupSignal()
 
+    /// True if no status is left to write.
+    var isWritten: Bool { if case .write = self.manager.withLock({ $0.next }) { false } else { true } }
+
     /// Updates the status manager, and wakes the writer if there is work.
     func update(_ body: (inout StatusManager) -> Void) {
         let step = self.manager.withLock { manager in

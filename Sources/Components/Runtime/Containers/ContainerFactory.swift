@@ -58,6 +58,7 @@ struct ContainerFactory: Sendable {
             config.linux.securityContext,
             imageUser: imageConfiguration.config?.user ?? ""
         )
+        let scope = self.context.units == nil ? nil : SandboxScopes.cgroup(of: sandbox)
         var record = ContainerRecord(
             id: id,
             sandboxID: sandbox.id,
@@ -66,7 +67,7 @@ struct ContainerFactory: Sendable {
             createdAt: self.context.now,
             stopSignal: imageConfiguration.config?.stopSignal.flatMap { Signal.number($0) } ?? Signal.terminate,
             logPath: Self.logPath(config, sandbox.config),
-            cgroup: "\(sandbox.cgroupParent)/\(id)",
+            cgroup: "\(scope ?? sandbox.cgroupParent)/\(id)",
             user: user
         )
         record.layers += try config.mounts.compactMap(self.images.find(volume:)).flatMap(\.layers)

@@ -36,6 +36,11 @@ struct SandboxRecord: StoredRecord {
     /// The CRI configuration that the sandbox was created from.
     var config: CRI.PodSandboxConfig { self.configuration.content }
 
+    /// The name of the systemd slice that is the sandbox's cgroup parent; nil with the cgroupfs driver.
+    var slice: String? {
+        self.cgroupParent.hasSuffix(".slice") ? self.cgroupParent.split(separator: "/").last.map(String.init) : nil
+    }
+
     var indexedLabels: [String: String] { self.config.labels }
 
     /// The ID mappings of the sandbox's user namespace, validated at creation; nil if it uses the host's.

@@ -1,4 +1,5 @@
 internal import Linux
+internal import Logging
 internal import Wire
 
 /// The life cycle of pod sandboxes: RunPodSandbox, StopPodSandbox and RemovePodSandbox.
@@ -82,16 +83,18 @@ struct SandboxManager: Sendable {
     private func make(_ record: SandboxRecord) async throws {
         let id = record.id
         try Files.makeDirectories(self.context.paths.sandbox(id), mode: 0o700)
-        // The shim starts while the network is made.
-        async let shim = self.shims.start(id)
+        // The shim and the scopes are made while the network is.
+        async let shim: Void = self.startShim(of: record)
+        async let scope: Void? = SandboxScopes(self.context)?.make(for: record)
         try await BlockingWork.run {
             try self.namespaces.make(for: record)
+            guard record.slice == nil || self.context.units == nil else { return }
             let missing = self.context.host.cgroups.directories(record.cgroupParent).filter { !Files.exists($0) }
             if !missing.isEmpty { try self.records.sandboxes.update(record.id) { $0.madeGroups = missing } }
         }
         let network = try await self.networks.attach(record)
         try await self.networks.admit(record, to: network)
-        _ = try await shim
+        _ = try await (shim, scope)
         try self.records.sandboxes.update(id) {
             $0.network = network
             $0.isComplete = true
@@ -100,6 +103,25 @@ struct SandboxManager: Sendable {
         self.events.publish(.containerCreatedEvent, of: id, sandbox: id)
         self.events.publish(.containerStartedEvent, of: id, sandbox: id)
         await self.monitor.watchShim(id)
+    }
+
+    private func startShim(of record: SandboxRecord) async throws {
+        _ = try await self.shims.start(record.id)
+        guard let scopes = SandboxScopes(self.context), let pid = self.shims.pid(record.id) else { return }
+        try await scopes.adopt(shim: pid, of: record)
+    }
+
+    /// True if pods belong in systemd slices. The cgroups of running pods cannot move, so their driver stays in use
+    /// until none is left, as after a reboot.
+    var usesSystemdCgroups: Bool {
+        let preference = self.context.configuration.prefersSystemdCgroups
+        let running = self.records.sandboxes.all.filter { $0.isReady && !$0.config.linux.cgroupParent.isEmpty }
+        guard !running.isEmpty, running.allSatisfy({ ($0.slice != nil) != preference }) else { return preference }
+        self.context.logger.notice(
+            "keeping the cgroup driver of the running pods until the next boot or `martlet stop --all`",
+            metadata: ["driver": preference ? "cgroupfs" : "systemd"]
+        )
+        return !preference
     }
 
     // MARK: stop and remove
@@ -127,6 +149,7 @@ struct SandboxManager: Sendable {
             }
             await self.shims.stop(id)
             try await BlockingWork.run { self.namespaces.release(id) }
+            try await SandboxScopes(self.context)?.release(record)
             if record.isReady { self.events.publish(.containerStoppedEvent, of: id, sandbox: id) }
         }
     }
@@ -158,6 +181,8 @@ struct SandboxManager: Sendable {
         let record = self.records.sandboxes[id]
         let network = await Self.outcome {
             guard let record else { return }
+            // The scope of a complete sandbox was released when that was stopped.
+            if !record.isComplete || record.isReady { try? await SandboxScopes(self.context)?.release(record) }
             try await BlockingWork.run(.plugins) { try self.networks.release(record) }
         }
         let rest = await Self.outcome {

@@ -35,7 +35,11 @@ struct CRIService: Sendable {
             try await BlockingWork.run { Self.status(engine, verbose: request.verbose) }
         }
         router.register(Methods.runtimeConfig) { _, _ in
-            CRI.RuntimeConfigResponse { $0.linux = CRI.LinuxRuntimeConfiguration { $0.cgroupDriver = .cgroupfs } }
+            CRI.RuntimeConfigResponse {
+                $0.linux = CRI.LinuxRuntimeConfiguration {
+                    $0.cgroupDriver = engine.sandboxes.usesSystemdCgroups ? .systemd : .cgroupfs
+                }
+            }
         }
         // The node's pod range is of no use here: addresses come from CNI.
         router.register(Methods.updateRuntimeConfig) { _, _ in CRI.UpdateRuntimeConfigResponse() }

@@ -110,13 +110,17 @@ actor ShimTable {
     }
 
     private func kill(_ sandboxID: String) {
+        try? self.pid(sandboxID).flatMap { try ProcessHandle(pid: $0) }?.signal(Signal.kill)
+    }
+
+    /// The PID of a pod's shim; nil if the shim is gone, or is another kind that records none.
+    nonisolated func pid(_ sandboxID: String) -> Int32? {
         let directory = self.paths.sandbox(sandboxID)
         guard let pid = Files.line(directory + "/shim.pid").flatMap({ Int32($0) }),
-            let process = try? ProcessHandle(pid: pid),
             // The PID may have been reused by another process, which would have another working directory.
             let own = Files.identity(of: directory), let found = Files.identity(of: "/proc/\(pid)/cwd"), own == found
-        else { return }
-        try? process.signal(Signal.kill)
+        else { return nil }
+        return pid
     }
 
     private func connect(_ sandboxID: String, to path: String) -> TTRPCClient {

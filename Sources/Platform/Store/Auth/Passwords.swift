@@ -58,7 +58,7 @@ extension Passwords {
         /// True if the password matches the hash.
         static func matches(_ password: String, hash: [UInt8]) -> Bool {
             guard !hash.isEmpty, !hash.contains(0) else { return false }
-            let setting = hash.map { CChar(bitPattern: $0) } + [0]
+            let setting = hash.map { CChar(truncatingIfNeeded: $0) } + [0]
             let found = setting.withUnsafeBufferPointer { setting in
                 setting.baseAddress.flatMap { Self.crypt(password, setting: $0) }
             }

@@ -5,7 +5,11 @@ internal import Documents
 struct ServerVersion: Sendable {
     /// The Kubernetes version whose API is served, followed by a plus sign and this product's name.
     var gitVersion = ProductVersion.kubernetes
-    var platform = "linux/amd64"
+    #if arch(arm64)
+        var platform = "linux/arm64"
+    #else
+        var platform = "linux/amd64"
+    #endif
 
     var json: JSONValue {
         let numbers = self.gitVersion.dropFirst().split(separator: ".")

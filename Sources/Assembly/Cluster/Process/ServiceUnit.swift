@@ -1,0 +1,46 @@
+internal import Linux
+internal import Logging
+internal import Systemd
+
+/// The package's `martlet.service`, which runs the node in the default directories.
+struct ServiceUnit {
+    private static let name = "martlet.service"
+    /// The unit's `TimeoutStartSec`.
+    private static let startTimeout = Duration.seconds(300)
+
+    private let manager: UnitManager
+    private let options: ClusterOptions
+
+    /// Returns nil unless the unit is installed, and would run this program for this node.
+    init?(_ options: ClusterOptions) {
+        let program = Files.linkTarget(Program.ownPath)
+        guard options.stateDirectory == ClusterOptions.defaultStateDirectory,
+            options.dataDirectory == ClusterOptions.defaultDataDirectory,
+            let prefix = ["/usr", "/usr/local"].first(where: { program == "\($0)/bin/martlet" }),
+            Files.exists("\(prefix)/lib/systemd/system/\(Self.name)"), let manager = UnitManager.system
+        else { return nil }
+        (self.manager, self.options) = (manager, options)
+    }
+
+    /// Enables the unit, and has it take over from the node that runs in the background. A failure is only a warning,
+    /// because the node has been set up by then.
+    func takeOver(console: Console, logger: Logger) async {
+        do {
+            try await console.step(Self.name) {
+                try await self.manager.setEnabled(true, Self.name)
+                try await self.manager.start(Self.name, timeout: Self.startTimeout)
+                guard let process = ProcessLock.holder(path: ClusterLayout(self.options).pidFile) else { return }
+                _ = try await RunningCluster(options: self.options, process: process, logger: logger)
+                    .becomesReady(changed: [])
+            }
+        } catch {
+            console.line("Warning: see `systemctl status martlet`. `systemctl enable --now martlet` tries again.")
+        }
+    }
+
+    /// Disables the unit, which would make a new cluster at the next boot.
+    func disable(console: Console) async throws {
+        guard Files.exists("/etc/systemd/system/multi-user.target.wants/\(Self.name)") else { return }
+        try await console.step("\(Self.name) disabled") { try await self.manager.setEnabled(false, Self.name) }
+    }
+}
