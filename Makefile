@@ -9,7 +9,7 @@ RUN_PACKAGES := runc containernetworking-plugins nftables iptables iproute2 hapr
 PACKAGES := libnghttp2-dev libprotobuf-c-dev protobuf-c-compiler protobuf-compiler libprotobuf-dev liblmdb-dev libarchive-dev libcrypt-dev zlib1g-dev \
     libyaml-dev libsystemd-dev libtomlplusplus-dev libjemalloc2 pkg-config python3 crun busybox-static $(RUN_PACKAGES)
 PEERS := conntrack etcd-client etcd-server containerd skopeo docker-registry curl jq procps python3-websockets wrk wireguard-go wireguard-tools apparmor \
-    openssl python3-venv shellcheck dbus-daemon
+    openssl python3-venv shellcheck dbus-daemon tinyproxy-bin
 # Clients that Debian does not have in the versions that tests need (Tests/Testing/TestTools.swift).
 TOOLS := .build/tools/bin/kubectl .build/tools/debian/usr/bin/kubectl .build/tools/python/requirements.txt
 SUDO := $(shell [ "$$(id -u)" = 0 ] || echo sudo)
@@ -189,8 +189,8 @@ fuzz: deps ## Look for bytes that a reader mishandles, FUZZ_SECONDS for each of 
 	    echo "$$target"; SWIFT_BACKTRACE=enable=no FUZZ_TARGET=$$target .build/fuzz/debug/martlet-fuzz -max_total_time=$(FUZZ_SECONDS) -max_len=4096 \
 	        -timeout=10 -rss_limit_mb=2048 -print_final_stats=1 -artifact_prefix=$$samples/ $$kept $$samples; done
 
-bench: release-bench ## Print what the release build costs and how fast it is.
-	.build/release/martlet-bench
+bench: release-bench ## Print what the release build costs and how fast it is; idle disk writes beside those of the programs in KUBERNETES=directory.
+	.build/release/martlet-bench cluster $(if $(KUBERNETES),--kubernetes-programs $(KUBERNETES))
 
 bench-store: peers release-bench ## Print this store's costs and rates beside those of Debian's etcd; QUICK=1 for a short look.
 	.build/release/martlet-bench store $(if $(QUICK),--seconds 1 --restart-keys 100000 --failovers 1,--seconds 10)

@@ -12,6 +12,13 @@ struct IdleTests {
         #expect(output["quiet seconds"] == "3", "\(output)")
     }
 
+    /// Leader elections and the API server's own lease used to write twice a second. Each write is one in the store's
+    /// log, so its index counts them.
+    @Test(.isolatedMachine) func theOnlyControlPlaneSeldomWritesToItsStore() throws {
+        let output = try IsolatedMachine.run(ShellScript.text("Idle/the-only-control-plane-seldom-writes"))
+        #expect(output["quiet"] == "status 0", "\(output)")
+    }
+
     /// Memory that is the processes' own, in KiB. That of its code depends on the build: `make bench` has it.
     @Test(.isolatedMachine) func anIdleClusterAndIdleWatchesHoldLittleMemory() throws {
         let output = try IsolatedMachine.run(

@@ -53,6 +53,12 @@ struct KubeletFlagsTests {
         return try KubeletCommand.make(read.arguments + own).flags.settings()
     }
 
+    @Test func givenDiskThresholdsAreOfTheWholeDisk() throws {
+        #expect(try Self.settings([]).imageCapacityMax == 200 << 30)
+        #expect(try Self.settings(["--image-gc-high-threshold", "85"]).imageCapacityMax == nil)
+        #expect(try Self.settings(["--eviction-hard", "nodefs.available<10%"]).imageCapacityMax == nil)
+    }
+
     @Test func theFileSaysWhatFlagsSay() throws {
         let configuration = try Self.settings([], file: Self.file)
         #expect(configuration.cgroupDriver == .systemd)

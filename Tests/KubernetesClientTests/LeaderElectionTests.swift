@@ -24,6 +24,22 @@ struct LeaderElectionTests {
         #expect(!election.isLeader(now: self.start + .seconds(10)))
     }
 
+    @Test func aLoneLeaderWritesSeldomAndRivalsWaitAsLong() throws {
+        var election = LeaderElection(identity: "a", key: self.key)
+        election.isAlone = true
+        let lease = try #require(self.written(election.decide(nil, now: self.start)))
+        election.renewed(now: self.start)
+        let later = self.start + .seconds(299)
+        #expect(election.decide(lease, now: later) == .keep)
+        election.confirmed(now: later)
+        #expect(election.isLeader(now: later))
+        #expect(self.written(election.decide(lease, now: later + .seconds(1)))?.spec.leaseDurationSeconds == 600)
+        var rival = LeaderElection(identity: "b", key: self.key)
+        for now in [self.start, later + .seconds(300)] { #expect(rival.decide(lease, now: now) == .follow) }
+        election.isAlone = false
+        #expect(self.written(election.decide(lease, now: later))?.spec.leaseDurationSeconds == 15)
+    }
+
     @Test func takesOverOnlyWhatHasNotChangedForTheLeaseDuration() throws {
         var first = LeaderElection(identity: "a", key: self.key)
         let lease = try #require(self.written(first.decide(nil, now: self.start)))

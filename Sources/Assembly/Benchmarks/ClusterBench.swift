@@ -11,6 +11,7 @@ struct ClusterBench {
     var pods: Int
     var idle: Duration
     var rate: Duration
+    var writes: IdleWrites
 
     /// - Parameter report: takes one line of results at a time.
     func run(_ report: @Sendable (String) -> Void) async throws {
@@ -30,6 +31,7 @@ struct ClusterBench {
         report("start to ready: \(ready.millisecondsText)")
         let client = try cluster.makeClient()
         try await self.measureIdle(cluster, report)
+        if self.writes.duration > .zero { try await self.writes.run(beside: cluster, report) }
         try await self.measurePods(cluster, client: client, report: report)
         try await self.measureReads(cluster, client: client, report: report)
         await client.shutdown()

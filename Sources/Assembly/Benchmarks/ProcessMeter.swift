@@ -43,6 +43,9 @@ struct ProcessMeter {
         self.sum("Pss", of: "smaps_rollup")
     }
 
+    /// The bytes that the processes have caused to be written to a disk so far, which the kernel counts in whole pages.
+    func writtenBytes() -> Int { self.meters.reduce(0) { $0 + $1.field("write_bytes", of: "io", unit: 1) } }
+
     /// User and system time so far.
     func processorTime() -> Duration { self.meters.reduce(.zero) { $0 + $1.ownProcessorTime() } }
 
@@ -80,11 +83,11 @@ struct ProcessMeter {
     private func sum(_ name: String, of file: String) -> Int { self.meters.reduce(0) { $0 + $1.field(name, of: file) } }
 
     /// A line `Name:  123 kB`, in bytes; 0 when the process is gone.
-    private func field(_ name: String, of file: String) -> Int {
+    private func field(_ name: String, of file: String, unit: Int = 1024) -> Int {
         guard let line = self.read(file)?.split(separator: "\n").first(where: { $0.hasPrefix(name + ":") }) else {
             return 0
         }
         let words = line.split(whereSeparator: { $0 == " " || $0 == "\t" })
-        return words.count > 1 ? (Int(words[1]) ?? 0) * 1024 : 0
+        return words.count > 1 ? (Int(words[1]) ?? 0) * unit : 0
     }
 }

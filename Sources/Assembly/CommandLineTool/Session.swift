@@ -1,4 +1,5 @@
 internal import ArgumentParser
+internal import Core
 internal import Documents
 internal import FoundationEssentials
 internal import Identity
@@ -6,6 +7,7 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Logging
 internal import NIOCore
+internal import Transport
 internal import Wire
 
 /// The flags that every command takes.
@@ -44,7 +46,10 @@ extension Session {
         }
         let directory = URL(filePath: paths[0]).deletingLastPathComponent().path
         let connection = try kubeconfig.connection(context: context, directory: directory)
-        let configuration = try ClientConfiguration(connection, userAgent: "mctl")
+        var configuration = try ClientConfiguration(connection, userAgent: "mctl")
+        if configuration.proxy == nil, let url = HTTPURL(connection.server) {
+            configuration.proxy = try ProxySettings.current.proxy(for: url)
+        }
         var logger = Logger(label: "mctl")
         logger.logLevel = .error
         self.configuration = configuration

@@ -55,6 +55,7 @@ struct ImageCommand: AsyncParsableCommand {
         @Argument(help: "The image's name.") var name: String
 
         func run() async throws {
+            NodeProxies.adopt(ofNodeIn: self.flags.dataDir)
             var lines: [String] = []
             for store in try self.flags.stores() {
                 let hosts = RegistryHosts(directory: self.registryConfigPath)

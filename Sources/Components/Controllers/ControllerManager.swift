@@ -30,6 +30,8 @@ package struct ControllerManager: Sendable {
         package var additionalControllers: [any Controller] = []
         /// The identity of this process in the leader election, or nil to run without an election.
         package var leaderElectionIdentity: String?
+        /// Says whether no other candidate is expected in that election.
+        package var isOnlyCandidate: @Sendable () -> Bool = { false }
         /// The wall clock.
         package var clock: any WallClock
         /// The seed of the random number generator.
@@ -81,7 +83,8 @@ package struct ControllerManager: Sendable {
             name: lease,
             identity: identity,
             clock: self.configuration.clock,
-            logger: self.configuration.logger
+            logger: self.configuration.logger,
+            isAlone: self.configuration.isOnlyCandidate
         )
         try await elector.run { try await self.run(controllers()) }
     }

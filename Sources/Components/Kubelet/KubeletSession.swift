@@ -249,7 +249,8 @@ final class KubeletSession: Sendable {
             client: cluster.client,
             nodeName: name,
             clock: self.context.clock,
-            logger: self.context.logger
+            logger: self.context.logger,
+            isOnlyControlPlane: self.context.configuration.isOnlyControlPlane
         )
         let reporter = NodeReporter(
             client: cluster.client,

@@ -19,6 +19,8 @@ package final class Scheduler: Sendable {
         package var settings = SchedulerSettings()
         /// The identity of this process in the leader election, or nil to run without an election.
         package var leaderElectionIdentity: String?
+        /// Says whether no other candidate is expected in that election.
+        package var isOnlyCandidate: @Sendable () -> Bool = { false }
         /// The time source.
         package var clock: any WallClock
         /// The random seed for choosing between equally good nodes.
@@ -76,7 +78,8 @@ package final class Scheduler: Sendable {
             name: self.configuration.settings.leaseName,
             identity: identity,
             clock: self.configuration.clock,
-            logger: self.configuration.logger
+            logger: self.configuration.logger,
+            isAlone: self.configuration.isOnlyCandidate
         )
         try await elector.run { try await self.runLoops() }
     }

@@ -17,6 +17,8 @@ extension Kubeconfig {
         package var tokenPath: String?
         /// The namespace to use when none is given.
         package var namespace: String
+        /// The URL of the proxy through which the server is reached.
+        package var proxyURL: String?
     }
 
     /// Looks up a context (the current one when nil) and reads the files that it names.
@@ -57,7 +59,8 @@ extension Kubeconfig {
             clientKeyPair: pair,
             token: try Self.text(user.token, path: user.tokenPath, directory: directory).map(Self.trimmed),
             tokenPath: user.token == nil ? user.tokenPath.map { Self.absolute($0, directory) } : nil,
-            namespace: context.namespace ?? "default"
+            namespace: context.namespace ?? "default",
+            proxyURL: cluster.proxyURL == "" ? nil : cluster.proxyURL
         )
     }
 

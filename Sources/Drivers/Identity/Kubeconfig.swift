@@ -15,6 +15,8 @@ package struct Kubeconfig: Hashable, Sendable {
         package var tlsServerName: String?
         /// True if the server's certificate is not verified.
         package var insecureSkipTLSVerify = false
+        /// The URL of the proxy through which the server is reached.
+        package var proxyURL: String?
 
         /// Describes a cluster.
         package init(server: String, certificateAuthorityPEM: String? = nil) {

@@ -14,6 +14,7 @@ struct KubeconfigFile: Codable {
         var path: String?
         var tlsServerName: String?
         var insecure: Boolean?
+        var proxyURL: String?
 
         enum CodingKeys: String, CodingKey {
             case server
@@ -21,6 +22,7 @@ struct KubeconfigFile: Codable {
             case path = "certificate-authority"
             case tlsServerName = "tls-server-name"
             case insecure = "insecure-skip-tls-verify"
+            case proxyURL = "proxy-url"
         }
     }
 
@@ -98,7 +100,8 @@ struct KubeconfigFile: Codable {
                     data: cluster.certificateAuthorityPEM.map(Self.base64),
                     path: cluster.certificateAuthorityPath,
                     tlsServerName: cluster.tlsServerName,
-                    insecure: cluster.insecureSkipTLSVerify ? Boolean(true) : nil
+                    insecure: cluster.insecureSkipTLSVerify ? Boolean(true) : nil,
+                    proxyURL: cluster.proxyURL
                 )
             )
         }
@@ -150,6 +153,7 @@ extension Kubeconfig {
             cluster.certificateAuthorityPath = entry.cluster.path
             cluster.tlsServerName = entry.cluster.tlsServerName
             cluster.insecureSkipTLSVerify = entry.cluster.insecure?.value ?? false
+            cluster.proxyURL = entry.cluster.proxyURL
             self.clusters[entry.name] = cluster
         }
         for entry in file.users ?? [] {

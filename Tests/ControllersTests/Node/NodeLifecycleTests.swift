@@ -27,6 +27,18 @@ struct NodeLifecycleTests {
         #expect(nodes.simulation.events.contains("TaintManagerEviction: Marking for deletion Pod default/pod-of-a"))
     }
 
+    @Test(arguments: [120, Int32.max]) func aLongLeaseAddsAtMostTwentySecondsOfGrace(seconds: Int32) {
+        var nodes = SimulatedNodes(["a", "b"])
+        nodes.speaking.remove("a")
+        nodes.simulation.change(CoordinationV1.Lease.self, ObjectKey(namespace: "kube-node-lease", name: "a")) {
+            $0.spec.leaseDurationSeconds = seconds
+        }
+        nodes.pass(seconds: 65)
+        #expect(nodes.taints("a").isEmpty)
+        nodes.pass(seconds: 10)
+        #expect(nodes.taints("a") == Self.unreachable)
+    }
+
     @Test func aNodeThatSpeaksAgainKeepsItsPods() {
         var nodes = SimulatedNodes(["a", "b"])
         nodes.speaking.remove("a")

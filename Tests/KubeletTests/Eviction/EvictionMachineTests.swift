@@ -22,6 +22,26 @@ struct EvictionMachineTests {
         try EvictionThreshold.parse(hard: hard, soft: soft, softGrace: grace, minReclaim: reclaim)
     }
 
+    /// Sizes are in GiB.
+    @Test(
+        arguments: [
+            (1000, 150, false, 0), (1000, 30, false, 10), (1000, 10, false, 30), (1000, 9, true, 31),
+            (100, 16, false, 0),
+            (100, 15, false, 5), (100, 5, false, 15), (100, 4, true, 16),
+        ] as [(Int64, Int64, Bool, UInt64)]
+    )
+    func byDefaultImagesGoBeforePods(capacity: Int64, free: Int64, evicts: Bool, collected: UInt64) {
+        let configuration = Kubelet.Configuration(nodeName: "n", nodeIPs: [], runtimeSocketPath: "/s")
+        for signal in [EvictionSignal.nodeFSAvailable, .imageFSAvailable] {
+            var machine = EvictionMachine(thresholds: configuration.evictionThresholds, transitionPeriod: .zero)
+            #expect(
+                (machine.observe(Self.usage(signal, free << 30, of: capacity << 30), now: Self.start) != nil) == evicts
+            )
+        }
+        let bytes = configuration.imageBytesToFree(capacity: UInt64(capacity << 30), available: UInt64(free << 30))
+        #expect(bytes == collected << 30)
+    }
+
     @Test func hardThresholdActsAtOnceAndItsConditionLingers() throws {
         var machine = EvictionMachine(
             thresholds: try Self.thresholds(hard: "memory.available<100"),

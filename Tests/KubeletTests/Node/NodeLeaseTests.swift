@@ -93,6 +93,27 @@ struct NodeLeaseTests {
         #expect(lease?.metadata.ownerReferences.map(\.uid) == ["node-uid"])
     }
 
+    @Test func theOnlyControlPlaneWritesAThirdAsOften() async {
+        let isAlone = Mutex(true)
+        let lease = NodeLease(
+            client: KubernetesClient(transport: self.server),
+            nodeName: "n",
+            clock: SystemWallClock(),
+            logger: Logger(label: "test") { _ in SwiftLogNoOpLogHandler() },
+            isOnlyControlPlane: { isAlone.withLock { $0 } }
+        )
+        var versions: Set<String?> = []
+        for _ in 0..<7 {
+            #expect(await lease.renew() == .seconds(10))
+            versions.insert(self.server.state.withLock { $0.lease }?.metadata.resourceVersion)
+        }
+        #expect(versions.count == 3)
+        #expect(self.server.state.withLock { $0.lease }?.spec.leaseDurationSeconds == 120)
+        isAlone.withLock { $0 = false }
+        _ = await lease.renew()
+        self.expectOwn()
+    }
+
     @Test func itComesBackWhateverIsMadeOfIt() async {
         #expect(await self.lease.renew() == .seconds(10))
         self.expectOwn()

@@ -117,6 +117,7 @@ struct IngressAddOn: AddOn {
             logger: logger
         )
         controller.leaderElectionIdentity = controlPlane.candidate
+        controller.isOnlyCandidate = controlPlane.isOnlyControlPlane
         try await ControlPlaneNode.campaign(logger) { try await controller.run(seed: .random(in: 0...UInt64.max)) }
     }
 

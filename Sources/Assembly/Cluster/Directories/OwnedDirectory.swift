@@ -94,7 +94,7 @@ extension OwnedDirectory {
             names: [
                 "pki", "store", "images", "kubelet", "manifests", "cni", "logs", "audit", "shim", "node-flags",
                 "api-servers", "store-members", "before-upgrade", "nodes", "volumes", "crashes", "user-kubeconfigs",
-                "journal-unit",
+                "journal-unit", "proxy",
                 // The runtime's records, with what containers have written.
                 "sandboxes", "containers",
             ],

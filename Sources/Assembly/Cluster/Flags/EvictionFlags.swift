@@ -16,10 +16,14 @@ struct EvictionFlags: ParsableArguments {
     var evictionPressureTransitionPeriod = "5m0s"
     @Option(help: "Cap on a pod's termination grace period in a soft eviction, in seconds.")
     var evictionMaxPodGracePeriod: Int64 = 0
-    @Option(help: "Disk usage, in percent, at which garbage collection of unused images starts.")
-    var imageGcHighThreshold = 85
-    @Option(help: "Disk usage, in percent, at which garbage collection of unused images stops.")
-    var imageGcLowThreshold = 80
+    @Option(
+        help: "Disk usage, in percent, at which unused images are removed; by default 85, with at most 30 GiB free."
+    )
+    var imageGcHighThreshold: Int?
+    @Option(
+        help: "Disk usage, in percent, at which the removal of images stops; by default 80, with at most 40 GiB free."
+    )
+    var imageGcLowThreshold: Int?
     @Option(help: "Age below which unused images are exempt from garbage collection.") var minimumImageTtlDuration =
         "2m0s"
 
@@ -38,7 +42,12 @@ struct EvictionFlags: ParsableArguments {
             flag: "--eviction-pressure-transition-period"
         )
         configuration.evictionMaxPodGraceSeconds = self.evictionMaxPodGracePeriod
-        let (high, low) = (self.imageGcHighThreshold, self.imageGcLowThreshold)
+        let (high, low) = (self.imageGcHighThreshold ?? 85, self.imageGcLowThreshold ?? 80)
+        // Given percentages are of the whole disk. Images must also go before pods do, at thresholds that were given.
+        let hasDiskThreshold = ((self.evictionHard ?? "") + self.evictionSoft).contains("fs.available")
+        if hasDiskThreshold || (self.imageGcHighThreshold ?? self.imageGcLowThreshold) != nil {
+            configuration.imageCapacityMax = nil
+        }
         guard (0...100).contains(high), (0..<max(high, 1)).contains(low) else {
             throw ValidationError(
                 "--image-gc-low-threshold \(low) must be below --image-gc-high-threshold \(high), both from 0 to 100"

@@ -41,6 +41,8 @@ package struct ClusterLayout: Hashable, Sendable {
     var apiServers: SavedLines { SavedLines(path: "\(self.dataDirectory)/api-servers") }
     /// The other members that a control plane's store knew last, each as its name and its client URL.
     var otherMembers: SavedLines { SavedLines(path: "\(self.dataDirectory)/store-members") }
+    /// The proxy variables that a start in the background has seen.
+    var proxyVariables: SavedLines { SavedLines(path: "\(self.dataDirectory)/proxy") }
     /// The users' kubeconfigs that have this cluster's context, each as user ID, group ID and path.
     var userKubeconfigs: SavedLines { SavedLines(path: "\(self.dataDirectory)/user-kubeconfigs") }
     /// The program and the backup that an upgrade can go back to.

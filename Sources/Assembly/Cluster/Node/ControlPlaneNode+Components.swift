@@ -47,6 +47,7 @@ extension ControlPlaneNode {
         ) { configuration, logger in
             configuration.serverCertificate = self.identity.certificate(.kubeletServer)
             configuration.clientCAPEM = self.identity.authority.certificatePEM
+            configuration.isOnlyControlPlane = self.isOnlyControlPlane
             return try Kubelet(
                 configuration: configuration,
                 client: self.client(.kubelet),
@@ -59,6 +60,12 @@ extension ControlPlaneNode {
     /// The identity for leader elections; nil in a single-node cluster, which needs none. It is the node's name, so a
     /// restarted process takes over its own Lease without waiting. Only one process at a time runs a node.
     var candidate: String? { self.options.isMultiNode ? self.options.nodeName : nil }
+
+    /// Says whether the store is known to have no other member. Leases are then renewed less often.
+    var isOnlyControlPlane: @Sendable () -> Bool {
+        let (isBuiltIn, others) = (self.options.externalStore == nil, self.layout.otherMembers)
+        return { isBuiltIn && others.lines.isEmpty }
+    }
 
     /// Calls `run`, and calls it again whenever it loses the leader election, which does not count as a failure.
     static func campaign(_ logger: Logger, _ run: () async throws -> Void) async throws {
@@ -95,6 +102,7 @@ extension ControlPlaneNode {
         }
         configuration.additionalControllers += self.options.addOns.all.flatMap { $0.controllers(self.options) }
         configuration.leaderElectionIdentity = self.candidate
+        configuration.isOnlyCandidate = self.isOnlyControlPlane
         try await Self.campaign(logger, ControllerManager(configuration).run)
     }
 
@@ -108,6 +116,7 @@ extension ControlPlaneNode {
         configuration.settings = try SchedulerSettings(self.options)
         configuration.settings.allocatesDevices = self.options.features.has(.dynamicResourceAllocation)
         configuration.leaderElectionIdentity = self.candidate
+        configuration.isOnlyCandidate = self.isOnlyControlPlane
         try await Self.campaign(configuration.logger) { try await Scheduler(configuration).run() }
     }
 }

@@ -1,5 +1,6 @@
 internal import Core
 internal import Identity
+internal import Ingress
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Logging
@@ -58,7 +59,7 @@ extension ControlPlaneNode {
     /// or a recovery their holder may be gone, and the components need not wait for them to expire.
     func releaseLeasesOfFormerMembers() async {
         guard self.options.isMultiNode, self.store.member?.members.count == 1 else { return }
-        for name in ["kube-controller-manager", "kube-scheduler"] {
+        for name in ["kube-controller-manager", "kube-scheduler", IngressNames.lease] {
             let lease = try? await self.ownClient.get(CoordinationV1.Lease.self, namespace: "kube-system", name: name)
             // The identity of a standalone component contains an underscore, which no node name does.
             guard let holder = lease?.spec.holderIdentity, holder != self.options.nodeName, !holder.contains("_") else {

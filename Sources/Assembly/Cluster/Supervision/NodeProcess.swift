@@ -33,6 +33,7 @@ struct NodeProcess: Sendable {
         _ options: ClusterOptions,
         didBecomeReady: @escaping @Sendable () async throws -> Void
     ) async throws {
+        options.adoptProxies()
         let supervisor = Supervisor(sharing: (self.board, self.role))
         if options.isWorker {
             let worker = WorkerNode(

@@ -25,7 +25,7 @@ final class ProxyHandler: HTTPHandler {
         var logger = Logger(label: "mctl")
         logger.logLevel = .critical
         let (endpoint, tls) = (configuration.endpoint, configuration.tls)
-        var options = HTTPClientOptions()
+        var options = HTTPClientOptions(proxy: configuration.proxy)
         options.version = .http1
         self.upgrades = try HTTPClient(endpoint: endpoint, tls: tls, options: options, logger: logger)
         // The protocol is negotiated, because the server need not be Martlet.

@@ -40,7 +40,9 @@ package struct NodeLifecycleController: Controller {
         let lease = world.get(CoordinationV1.Lease.self, leaseKey)
         let zone = NodeZone(of: node, world)
         self.monitor.note(isClusterDisrupted: zone.isClusterDisrupted, now: now)
-        let silence = now - self.monitor.silentSince(node, lease, now: now)
+        // A kubelet renews its Lease after a quarter of its duration. One with a long Lease keeps the usual margin.
+        let allowance = Duration.seconds(min(max(lease?.spec.leaseDurationSeconds ?? 0, 40), 120) - 40) / 4
+        let silence = now - self.monitor.silentSince(node, lease, now: now) - allowance
         let isSilent = silence >= (health.ready == nil ? options.startupGracePeriod : options.monitorGracePeriod)
         var result = Reconciliation()
         result.requeue(at: now + options.monitorPeriod)

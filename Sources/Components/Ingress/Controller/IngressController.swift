@@ -20,6 +20,8 @@ package struct IngressController: Sendable {
     private let logger: Logger
     /// The controller's identity in the leader election; nil skips the election, if there can be no other candidate.
     package var leaderElectionIdentity: String?
+    /// Says whether no other candidate is expected in that election.
+    package var isOnlyCandidate: @Sendable () -> Bool = { false }
 
     /// A controller that does not run yet.
     package init(ports: IngressPorts, client: KubernetesClient, clock: any WallClock, logger: Logger) {
@@ -81,7 +83,8 @@ package struct IngressController: Sendable {
             name: IngressNames.lease,
             identity: identity,
             clock: self.clock,
-            logger: self.logger
+            logger: self.logger,
+            isAlone: self.isOnlyCandidate
         )
         .run(body)
     }

@@ -8,12 +8,15 @@ package struct EvictionThreshold: Hashable, Sendable {
         case amount(Quantity)
         /// 0.1 is 10 %.
         case share(Double)
+        /// A share of at most `EvictionThreshold.defaultCapacityMax`. Only the defaults have this form.
+        case limitedShare(Double)
 
         /// Returns the amount in whole units, for a resource of the given capacity.
         func units(of capacity: Int64) -> Int64 {
             switch self {
             case .amount(let quantity): quantity.value
             case .share(let share): Int64(Double(capacity) * share)
+            case .limitedShare(let share): Int64(Double(min(capacity, EvictionThreshold.defaultCapacityMax)) * share)
             }
         }
     }
@@ -27,9 +30,13 @@ package struct EvictionThreshold: Hashable, Sendable {
 
     var isHard: Bool { self.grace == .zero }
 
-    /// The kubelet's default eviction thresholds.
+    /// The disk size beyond which the default thresholds of eviction and image garbage collection grow no further. So
+    /// pods are evicted with at most 10 GiB free.
+    package static let defaultCapacityMax: Int64 = 200 << 30
+
+    /// The default thresholds. For disk space they are lower than Kubernetes' 10 % and 15 %.
     package static let defaults: [EvictionThreshold] = [
-        EvictionThreshold(signal: .imageFSAvailable, value: .share(0.15), grace: .zero, minReclaim: nil),
+        EvictionThreshold(signal: .imageFSAvailable, value: .limitedShare(0.05), grace: .zero, minReclaim: nil),
         EvictionThreshold(signal: .imageFSInodesFree, value: .share(0.05), grace: .zero, minReclaim: nil),
         EvictionThreshold(
             signal: .memoryAvailable,
@@ -37,7 +44,7 @@ package struct EvictionThreshold: Hashable, Sendable {
             grace: .zero,
             minReclaim: nil
         ),
-        EvictionThreshold(signal: .nodeFSAvailable, value: .share(0.1), grace: .zero, minReclaim: nil),
+        EvictionThreshold(signal: .nodeFSAvailable, value: .limitedShare(0.05), grace: .zero, minReclaim: nil),
         EvictionThreshold(signal: .nodeFSInodesFree, value: .share(0.05), grace: .zero, minReclaim: nil),
     ]
 }

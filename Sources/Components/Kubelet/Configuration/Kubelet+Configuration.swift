@@ -6,6 +6,8 @@ extension Kubelet {
     package struct Configuration: Sendable {
         /// The node's name.
         package var nodeName: String
+        /// Says whether this node is the cluster's only control plane, whose heartbeats no other machine waits for.
+        package var isOnlyControlPlane: @Sendable () -> Bool = { false }
         /// The node's addresses, the primary one first.
         package var nodeIPs: [String]
         /// The runtime's socket.
@@ -111,6 +113,8 @@ extension Kubelet {
         package var imageHighThresholdPercent = 85
         /// The disk usage, in percent, that image garbage collection frees space down to.
         package var imageLowThresholdPercent = 80
+        /// The disk size beyond which those two thresholds leave no more space free; nil if there is none.
+        package var imageCapacityMax: Int64? = EvictionThreshold.defaultCapacityMax
         /// The minimum age of an unused image before it is garbage collected.
         package var imageAgeMin = Duration.seconds(120)
 

@@ -44,13 +44,8 @@ final class ImageCollector: Sendable {
             let disk = try? await FileThreads.run({ try system.usage(ofFileSystemAt: path) }),
             disk.capacityBytes > 0
         else { return }
-        let used = disk.capacityBytes - min(disk.availableBytes, disk.capacityBytes)
-        let percent = used * 100 / disk.capacityBytes
-        guard percent >= UInt64(configuration.imageHighThresholdPercent) else {
-            return await self.remove(bytesToFree: 0, ageMin: configuration.imageAgeMin)
-        }
-        let wanted = disk.capacityBytes / 100 * UInt64(configuration.imageLowThresholdPercent)
-        await self.remove(bytesToFree: used - min(wanted, used), ageMin: configuration.imageAgeMin)
+        let bytes = configuration.imageBytesToFree(capacity: disk.capacityBytes, available: disk.availableBytes)
+        await self.remove(bytesToFree: bytes, ageMin: configuration.imageAgeMin)
     }
 
     /// Records the current images and their use, and removes unused ones to free `bytesToFree`.
@@ -80,5 +75,15 @@ final class ImageCollector: Sendable {
                 )
             }
         }
+    }
+}
+
+extension Kubelet.Configuration {
+    /// The bytes that image garbage collection is to free on a disk, whose capacity is not 0.
+    func imageBytesToFree(capacity: UInt64, available: UInt64) -> UInt64 {
+        let capacity = min(capacity, self.imageCapacityMax.map { UInt64($0) } ?? .max)
+        let used = capacity - min(available, capacity)
+        guard used * 100 / capacity >= UInt64(self.imageHighThresholdPercent) else { return 0 }
+        return used - min(capacity / 100 * UInt64(self.imageLowThresholdPercent), used)
     }
 }

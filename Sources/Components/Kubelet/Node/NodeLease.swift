@@ -13,6 +13,8 @@ final class NodeLease: Sendable {
     private struct State {
         /// The lease as it was last written; nil when it has to be read first.
         var known: CoordinationV1.Lease?
+        /// The renewals that were left out since then.
+        var skipped: Int32 = 0
         /// Renewals in a row that failed.
         var failures = 0
     }
@@ -21,14 +23,25 @@ final class NodeLease: Sendable {
     private let nodeName: String
     private let clock: any WallClock
     private let logger: Logger
+    private let isOnlyControlPlane: @Sendable () -> Bool
     private let state = Mutex(State())
 
     private static let namespace = "kube-node-lease"
     private static let durationSeconds: Int32 = 40
     private static let interval = Duration.seconds(10)
     private static let failuresMax = 2
+    /// The factor by which the only control plane's Lease is longer, and is renewed less often. These renewals are
+    /// nearly all that an idle cluster writes to its disk.
+    private static let loneFactor: Int32 = 3
 
-    init(client: KubernetesClient, nodeName: String, clock: any WallClock, logger: Logger) {
+    init(
+        client: KubernetesClient,
+        nodeName: String,
+        clock: any WallClock,
+        logger: Logger,
+        isOnlyControlPlane: @escaping @Sendable () -> Bool = { false }
+    ) {
+        self.isOnlyControlPlane = isOnlyControlPlane
         self.client = client
         self.nodeName = nodeName
         self.clock = clock
@@ -46,9 +59,10 @@ final class NodeLease: Sendable {
         }
     }
 
-    /// Renews the Lease once.
+    /// Renews the Lease once, unless it is a long one that is not due.
     /// - Returns: the time until the next renewal. A failure is retried soon, because the node's health depends on it.
     func renew() async -> Duration {
+        if await self.skipsRenewal() { return Self.interval }
         do {
             let lease = try await self.write(self.state.withLock { $0.known })
             self.state.withLock { $0 = State(known: lease) }
@@ -61,6 +75,19 @@ final class NodeLease: Sendable {
                 return .seconds(min(7, state.failures))
             }
         }
+    }
+
+    private var durationSeconds: Int32 { Self.durationSeconds * (self.isOnlyControlPlane() ? Self.loneFactor : 1) }
+
+    private func skipsRenewal() async -> Bool {
+        let seconds = self.durationSeconds
+        let known = self.state.withLock { state in
+            state.skipped += 1
+            return state.skipped < seconds / Self.durationSeconds ? state.known : nil
+        }
+        guard let known, known.spec.leaseDurationSeconds == seconds else { return false }
+        let found: CoordinationV1.Lease? = try? await self.client.get(namespace: Self.namespace, name: self.nodeName)
+        return found?.metadata.resourceVersion == known.metadata.resourceVersion
     }
 
     private func write(_ known: CoordinationV1.Lease?) async throws -> CoordinationV1.Lease {
@@ -81,7 +108,7 @@ final class NodeLease: Sendable {
         var lease = lease
         if lease.metadata.ownerReferences.isEmpty { lease.metadata.ownerReferences = [try await self.owner()] }
         lease.spec.holderIdentity = self.nodeName
-        lease.spec.leaseDurationSeconds = Self.durationSeconds
+        lease.spec.leaseDurationSeconds = self.durationSeconds
         lease.spec.renewTime = MetaV1.MicroTime(self.clock.now())
         return lease
     }

@@ -131,21 +131,26 @@ struct NodeStatusBuilder {
         ].merging(hugePages) { own, _ in own }
     }
 
-    /// The capacity minus the reserved resources, and minus 100 MiB of memory and 10% of the disk, below which the node
-    /// is under pressure.
+    /// The capacity minus the reserved resources, and minus the hard eviction thresholds of memory and disk.
     private var allocatable: [String: Resource.Quantity] {
         var result = self.capacity
         let reserved = self.configuration.reserved
         // Memory that is set aside for huge pages is not available as ordinary memory.
         let kept = (reserved["memory"]?.value ?? 0) + self.machine.hugePagesBytes.values.reduce(0, +)
-        let memory = self.machine.memoryBytes / 1024 * 1024 - 100 << 20 - kept
+        let memory = self.aboveEviction(.memoryAvailable, of: self.machine.memoryBytes / 1024 * 1024) - kept
         result["memory"] = Resource.Quantity(Quantity(max(0, memory), format: .binarySI))
-        let disk = Int64(clamping: self.diskBytes / 10 * 9) - (reserved["ephemeral-storage"]?.value ?? 0)
+        let usable = self.aboveEviction(.nodeFSAvailable, of: Int64(clamping: self.diskBytes))
+        let disk = usable - (reserved["ephemeral-storage"]?.value ?? 0)
         result["ephemeral-storage"] = Resource.Quantity(Quantity(max(0, disk), format: .binarySI))
         let cpus = self.configuration.reservedCPUs.map { Int64($0.count) * 1000 }
         let milli = self.machine.cpuCores * 1000 - (cpus ?? reserved["cpu"]?.milliValue ?? 0)
         result["cpu"] = Resource.Quantity(Quantity(milli: max(0, milli)))
         return result
+    }
+
+    private func aboveEviction(_ signal: EvictionSignal, of capacity: Int64) -> Int64 {
+        let threshold = self.configuration.evictionThresholds.first { $0.signal == signal && $0.isHard }
+        return capacity - min(max(threshold?.value.units(of: capacity) ?? 0, 0), capacity)
     }
 
     private var info: CoreV1.NodeSystemInfo {

@@ -102,7 +102,7 @@ struct ConfigurationEndpoint {
             let value: String
             switch threshold.value {
             case .amount(let quantity): value = quantity.description
-            case .share(let share):
+            case .share(let share), .limitedShare(let share):
                 let percent = share * 100
                 value = percent == percent.rounded() ? "\(Int(percent))%" : "\(percent)%"
             }

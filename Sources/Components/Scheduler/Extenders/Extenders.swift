@@ -140,10 +140,10 @@ extension Extenders {
 
     /// Runs `body` with extenders that are called over HTTP.
     static func with(_ all: [ExtenderSettings], logger: Logger, _ body: (Extenders) async throws -> Void) async throws {
-        var options = HTTPClientOptions()
-        options.version = .negotiated
         let clients = try all.map {
-            try HTTPClient(
+            var options = HTTPClientOptions(proxy: try ProxySettings.current.proxy(for: $0.url))
+            options.version = .negotiated
+            return try HTTPClient(
                 endpoint: $0.url.endpoint,
                 tls: $0.tls,
                 options: options,

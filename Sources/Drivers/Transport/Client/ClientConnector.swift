@@ -1,3 +1,4 @@
+internal import Core
 internal import NIOCore
 internal import NIOPosix
 internal import NIOSSL
@@ -8,12 +9,25 @@ struct ClientConnector: Sendable {
     let options: HTTPClientOptions
     private let tls: RenewableContext?
     private let serverName: String?
+    /// The context for the connection to an `https://` proxy.
+    private let proxyTLS: NIOSSLContext?
+    private let checksNameItself: Bool
 
     init(endpoint: HTTPEndpoint, tls: TLSClientConfiguration?, options: HTTPClientOptions) throws {
         self.endpoint = endpoint
         self.options = options
+        var (proxyTrust, checksNameItself) = (tls?.trust ?? .system, options.proxy != nil)
+        if case .anyone = proxyTrust { checksNameItself = false }
+        // As in Go, the endpoint's CAs also count for the proxy.
+        if case .authorities(let pem) = proxyTrust { proxyTrust = .systemAnd(pem: pem) }
+        self.checksNameItself = checksNameItself
+        self.proxyTLS =
+            options.proxy?.url.isSecure == true
+            ? try TLSClientConfiguration(trust: proxyTrust).makeContext(version: .http1) : nil
         self.tls = try tls.map { tls in
-            try RenewableContext(tls.certificate) { try tls.makeContext(version: options.version) }
+            try RenewableContext(tls.certificate) {
+                try tls.makeContext(version: options.version, checksName: options.proxy == nil)
+            }
         }
         self.serverName = tls?.serverName
     }
@@ -23,6 +37,16 @@ struct ClientConnector: Sendable {
     /// The version of the current client certificate, which identifies connections made with an older one.
     var certificateVersion: Int { self.tls?.version ?? 0 }
 
+    /// True if a proxy gets the requests themselves, as it does for plain HTTP/1.1. All else goes through a tunnel.
+    private var isForwarded: Bool { self.tls == nil && self.options.version != .http2 }
+
+    /// Gives a request the whole URL as its target and the proxy's credentials, if a proxy is to forward it.
+    func addressToProxy(_ head: inout HTTPRequestHead) {
+        guard let proxy = self.options.proxy, self.isForwarded else { return }
+        head.path = "http://\(self.endpoint.authority)\(head.path)"
+        if let authorization = proxy.authorization { head.headers.set("proxy-authorization", authorization) }
+    }
+
     /// Starts to connect. `didChange` is called whenever the connection may take more exchanges, or no more.
     func connect(didChange: @escaping @Sendable () -> Void) -> EventLoopFuture<ClientConnection> {
         let eventLoop = TransportLoops.shared.next()
@@ -31,19 +55,25 @@ struct ClientConnector: Sendable {
             .connectTimeout(TimeAmount(self.options.connectTimeout))
             .channelInitializer { channel in
                 channel.eventLoop.makeCompletedFuture {
+                    let prepare = { try self.prepare($0, promise: promise, didChange: didChange) }
+                    guard let proxy = self.options.proxy else { return try prepare(channel) }
                     let pipeline = channel.pipeline.syncOperations
-                    if let tls = self.tls { try pipeline.addHandler(self.makeTLSHandler(tls.current)) }
-                    let negotiator = ClientNegotiator(
-                        options: self.options,
-                        isSecure: self.tls != nil,
+                    if let tls = self.proxyTLS {
+                        try pipeline.addHandler(Self.makeTLSHandler(tls, for: proxy.url.host))
+                    }
+                    let handshake = ProxyHandshake(
+                        proxy,
+                        target: self.isForwarded ? nil : self.endpoint.authority,
+                        timeout: self.options.connectTimeout,
                         promise: promise,
-                        didChange: didChange
+                        proceed: prepare
                     )
-                    try pipeline.addHandler(negotiator)
+                    try pipeline.addHandler(handshake)
                 }
             }
+        let first = self.options.proxy?.url.endpoint ?? self.endpoint
         let connected =
-            switch self.endpoint {
+            switch first {
             case .tcp(let host, let port):
                 bootstrap.channelOption(.tcpOption(.tcp_nodelay), value: 1)
                     .connect(toHost: host, port: port, lookups: self.options.lookups)
@@ -51,16 +81,34 @@ struct ClientConnector: Sendable {
                 bootstrap.connect(unixDomainSocketPath: path)
             }
         connected.whenFailure { error in
-            promise.fail(TransportError(.connectFailed, "connect to \(self.endpoint)", cause: error))
+            let failure = TransportError(.connectFailed, "connect to \(first)", cause: error)
+            promise.fail(self.options.proxy == nil ? failure : TransportError(proxy: failure.dialingText))
         }
         return promise.futureResult
     }
 
-    /// Creates the TLS handler. An IP address is not sent as SNI (RFC 6066 §3), but the certificate is checked for it.
-    private func makeTLSHandler(_ tls: NIOSSLContext) throws -> NIOSSLClientHandler {
-        var name = self.serverName
-        if name == nil, case .tcp(let host, _) = self.endpoint { name = host }
-        if let given = name, (try? SocketAddress(ipAddress: given, port: 0)) != nil { name = nil }
-        return try NIOSSLClientHandler(context: tls, serverHostname: name)
+    /// Adds the handlers that speak with the endpoint itself.
+    private func prepare(
+        _ channel: any Channel,
+        promise: EventLoopPromise<ClientConnection>,
+        didChange: @escaping @Sendable () -> Void
+    ) throws {
+        let pipeline = channel.pipeline.syncOperations
+        if let tls = self.tls {
+            var name = self.serverName
+            if name == nil, case .tcp(let host, _) = self.endpoint { name = host }
+            let handler = try Self.makeTLSHandler(tls.current, for: name)
+            try pipeline.addHandler(handler)
+            if self.checksNameItself { try pipeline.addHandler(TunnelIdentityCheck(host: name ?? "", tls: handler)) }
+        }
+        try pipeline.addHandler(
+            ClientNegotiator(options: self.options, isSecure: self.tls != nil, promise: promise, didChange: didChange)
+        )
+    }
+
+    /// Creates a TLS handler. An IP address is not sent as SNI (RFC 6066 §3), but the certificate is checked for it.
+    private static func makeTLSHandler(_ tls: NIOSSLContext, for name: String?) throws -> NIOSSLClientHandler {
+        let isAddress = name.flatMap { try? SocketAddress(ipAddress: $0, port: 0) } != nil
+        return try NIOSSLClientHandler(context: tls, serverHostname: isAddress ? nil : name)
     }
 }

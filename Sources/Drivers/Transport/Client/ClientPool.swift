@@ -49,6 +49,7 @@ final class ClientPool: Sendable {
         var head = head
         if head.scheme.isEmpty { head.scheme = self.connector.scheme }
         if head.authority.isEmpty { head.authority = self.connector.endpoint.authority }
+        self.connector.addressToProxy(&head)
         try exchange.prepare(request: head, body: body, isLast: isLast)
         while true {
             let connection = try await self.connection(timeout: timeout)

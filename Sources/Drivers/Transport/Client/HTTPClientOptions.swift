@@ -30,7 +30,9 @@ package struct HTTPClientOptions: Sendable {
     package var writeBufferBytesMax = 256 * 1024
     /// Finds the addresses of the endpoint's name.
     package var lookups = NameLookups.shared
+    /// The proxy to connect through; nil to connect directly. See `ProxySettings`.
+    package var proxy: HTTPProxy?
 
-    /// The defaults.
-    package init() {}
+    /// The defaults, with a proxy if one is given.
+    package init(proxy: HTTPProxy? = nil) { self.proxy = proxy }
 }

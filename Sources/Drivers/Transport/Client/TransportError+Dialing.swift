@@ -3,9 +3,16 @@ internal import NIOCore
 internal import NIOPosix
 
 extension TransportError {
+    private static let proxyPrefix = "proxyconnect tcp: "
+
+    /// An error on the way to a proxy or through it, which begins as Go's does. It has no cause, so that nobody blames
+    /// the server behind the proxy.
+    init(proxy problem: String) { self.init(.connectFailed, Self.proxyPrefix + problem) }
+
     /// A dial error in the wording of Go's clients, as found in Kubernetes' messages; for any other failure, its own
     /// description.
     package var dialingText: String {
+        if self.message.hasPrefix(Self.proxyPrefix) { return self.message }
         guard self.code == .connectFailed, let failure = self.cause as? NIOConnectionError else {
             return self.description
         }

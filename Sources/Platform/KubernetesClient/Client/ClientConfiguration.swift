@@ -8,6 +8,8 @@ package struct ClientConfiguration: Sendable {
     package var endpoint: HTTPEndpoint
     /// The TLS configuration; nil for plaintext.
     package var tls: TLSClientConfiguration?
+    /// The proxy through which the server is reached; nil to connect directly.
+    package var proxy: HTTPProxy?
     /// A bearer token.
     package var token: String?
     /// The file that the token is from; it is read anew while the client lives.
@@ -38,7 +40,7 @@ package struct ClientConfiguration: Sendable {
         return configuration
     }
 
-    /// Creates the configuration from a kubeconfig context.
+    /// Creates the configuration from a kubeconfig context. Only its `proxy-url` names a proxy, not the environment.
     package init(_ connection: Kubeconfig.Connection, userAgent: String) throws(ClientError) {
         let server = try HTTPURL(server: connection.server)
         var tls: TLSClientConfiguration?
@@ -65,5 +67,10 @@ package struct ClientConfiguration: Sendable {
         self.tokenPath = connection.tokenPath
         self.pathPrefix = server.pathPrefix
         self.namespace = connection.namespace
+        do {
+            if let url = connection.proxyURL { self.proxy = try HTTPProxy(url, from: "the kubeconfig's proxy-url") }
+        } catch {
+            throw ClientError(.invalidConfiguration, error.dialingText)
+        }
     }
 }

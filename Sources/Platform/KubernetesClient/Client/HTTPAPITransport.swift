@@ -30,7 +30,12 @@ package struct HTTPAPITransport: APITransport {
 
     /// A transport to one server; nothing is connected yet.
     package init(_ configuration: ClientConfiguration, logger: Logger) throws {
-        self.http = try HTTPClient(endpoint: configuration.endpoint, tls: configuration.tls, logger: logger)
+        self.http = try HTTPClient(
+            endpoint: configuration.endpoint,
+            tls: configuration.tls,
+            options: HTTPClientOptions(proxy: configuration.proxy),
+            logger: logger
+        )
         self.upgrading = UpgradingClient(configuration, logger: logger)
         self.pathPrefix = configuration.pathPrefix
         var headers: HTTPHeaders = ["user-agent": configuration.userAgent]
@@ -187,7 +192,7 @@ extension HTTPAPITransport {
         func get() throws -> HTTPClient {
             try self.client.withLock { client in
                 if let client { return client }
-                var options = HTTPClientOptions()
+                var options = HTTPClientOptions(proxy: self.configuration.proxy)
                 options.version = .http1
                 let made = try HTTPClient(
                     endpoint: self.configuration.endpoint,

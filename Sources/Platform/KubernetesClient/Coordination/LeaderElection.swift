@@ -14,21 +14,29 @@ package struct LeaderElection: Sendable {
     package static let renewDeadline = Duration.seconds(10)
     /// The pause between attempts.
     package static let retryPeriod = Duration.seconds(2)
+    /// The duration of the lease of a candidate that has no rivals. It is renewed after half of that time.
+    package static let loneLeaseDuration = Duration.seconds(600)
 
     /// The action to take on the Lease that was read.
     package enum Decision: Hashable, Sendable {
         /// Write this Lease, and call `renewed` if that succeeds.
         case write(CoordinationV1.Lease)
+        /// This process holds a long lease that is not due: call `confirmed`.
+        case keep
         /// Somebody else leads.
         case follow
     }
 
     /// The candidate's unique name, which it writes as the Lease's `holderIdentity`.
     package let identity: String
+    /// True while no other candidate is expected. The leader then takes a long lease, which spares the disk. A wrong
+    /// value delays a failover but never makes two leaders, since every candidate waits for the duration in the Lease.
+    package var isAlone = false
     private let key: ObjectKey
     private var observed: CoordinationV1.LeaseSpec?
     private var observedAt: Instant?
     private var renewedAt: Instant?
+    private var writtenAt: Instant?
 
     /// A candidate called `identity` for the lease that `key` names.
     package init(identity: String, key: ObjectKey) {
@@ -66,6 +74,11 @@ package struct LeaderElection: Sendable {
             self.renewedAt = nil
             return .follow
         }
+        if self.isAlone, holder == self.identity, duration == Self.loneLeaseDuration, let writtenAt,
+            now - writtenAt < duration / 2
+        {
+            return .keep
+        }
         var renewed = lease
         let isOwn = holder == self.identity
         let transitions = (lease.spec.leaseTransitions ?? 0).plus(isOwn ? 0 : 1)
@@ -76,6 +89,12 @@ package struct LeaderElection: Sendable {
 
     /// Records that the Lease from `decide` was written at `now`.
     package mutating func renewed(now: Instant) {
+        self.renewedAt = now
+        self.writtenAt = now
+    }
+
+    /// Records that the Lease for which `decide` said `keep` was read at `now`.
+    package mutating func confirmed(now: Instant) {
         self.renewedAt = now
     }
 
@@ -92,7 +111,9 @@ package struct LeaderElection: Sendable {
     private func claim(transitions: Int32, acquired: Instant, wall: Instant) -> CoordinationV1.LeaseSpec {
         CoordinationV1.LeaseSpec {
             $0.holderIdentity = self.identity
-            $0.leaseDurationSeconds = Int32(Self.leaseDuration.components.seconds)
+            $0.leaseDurationSeconds = Int32(
+                (self.isAlone ? Self.loneLeaseDuration : Self.leaseDuration).components.seconds
+            )
             $0.acquireTime = MetaV1.MicroTime(acquired)
             $0.renewTime = MetaV1.MicroTime(wall)
             $0.leaseTransitions = transitions

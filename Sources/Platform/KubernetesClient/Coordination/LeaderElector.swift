@@ -13,15 +13,19 @@ package struct LeaderElector: Sendable {
     private let identity: String
     private let clock: any WallClock
     private let logger: Logger
+    private let isAlone: @Sendable () -> Bool
 
     /// A candidate called `identity` for the lease `name` in `kube-system`.
+    /// - Parameter isAlone: gives `LeaderElection.isAlone` before each attempt.
     package init(
         client: KubernetesClient,
         name: String,
         identity: String,
         clock: any WallClock,
-        logger: Logger
+        logger: Logger,
+        isAlone: @escaping @Sendable () -> Bool = { false }
     ) {
+        self.isAlone = isAlone
         self.client = client
         self.key = ObjectKey(namespace: "kube-system", name: name)
         self.identity = identity
@@ -84,7 +88,10 @@ package struct LeaderElector: Sendable {
         do {
             let lease = try await self.read()
             let start = self.clock.steady()
-            guard case .write(let claim) = election.decide(lease, now: start, wall: self.clock.now()) else {
+            election.isAlone = self.isAlone()
+            let decision = election.decide(lease, now: start, wall: self.clock.now())
+            if decision == .keep { election.confirmed(now: start) }
+            guard case .write(let claim) = decision else {
                 return self.logger.succeeded(to: "acquire or renew lease", "\(self.key)")
             }
             if lease == nil {
@@ -107,7 +114,7 @@ package struct LeaderElector: Sendable {
         }
     }
 
-    /// Gives the lease up, after the leader's work has ended. If that fails, the next leader waits 15 s at most.
+    /// Gives the lease up, after the leader's work has ended. If that fails, the next leader waits for its end.
     private func release(_ election: LeaderElection) async {
         // A new task is needed, because a cancelled task cannot send requests.
         await Task {

@@ -137,7 +137,7 @@ final class OpenIDTokens: TokenVerifier {
     }
 
     private func get(_ url: String) async throws -> JSONValue {
-        let peer = RemoteServers.Peer(url: try HTTPURL(remote: url), authorityPEM: self.issuer.authorityPEM)
+        let peer = try RemoteServers.Peer(external: url, authorityPEM: self.issuer.authorityPEM)
         let answer = try await self.servers.send("GET", peer, timeout: Self.timeout)
         guard answer.status == 200 else { throw StatusError.internalError("\(url) answered \(answer.status)") }
         return try JSONParser.parse(answer.bytes)

@@ -22,6 +22,13 @@ package struct ServerLeases: Sendable {
 
     /// Renews this server's lease, and returns the addresses of all servers, including this one.
     func renew() async throws -> [String] {
+        // Keeping a lease alive writes nothing to the disk, unlike granting a new one.
+        if let own = try await self.store.get(self.key).value, own.lease != 0,
+            (try? await self.store.keepLeaseAlive(own.lease)) != nil
+        {
+            let addresses = try await self.addresses()
+            if addresses.contains(self.address) { return addresses }
+        }
         let endpoints = CoreV1.Endpoints {
             $0.subsets = [
                 CoreV1.EndpointSubset { $0.addresses = [CoreV1.EndpointAddress { $0.ip = self.address }] }

@@ -7,14 +7,15 @@ extension RemoteServers.Peer {
     /// configured.
     init(kubeconfig yaml: String) throws {
         let connection = try Kubeconfig(yaml: yaml).connection()
-        self.init(
-            url: try HTTPURL(remote: connection.server),
+        try self.init(
+            external: connection.server,
             authorityPEM: connection.certificateAuthorityPEM,
             serverName: connection.tlsServerName
         )
         self.certificate = connection.clientKeyPair.map {
             RenewableCertificate(chainPEM: $0.certificatePEM, privateKeyPEM: $0.privateKeyPEM)
         }
+        self.proxy = try connection.proxyURL.map { try HTTPProxy($0, from: "the kubeconfig's proxy-url") }
         self.token = connection.token
         self.trustsAnyone = connection.insecureSkipTLSVerify
     }

@@ -17,11 +17,21 @@ final class RemoteServers: Sendable {
         var certificate: RenewableCertificate?
         var token: String?
         var trustsAnyone = false
+        /// True if a user gave the URL, so that the proxy variables apply. A Service is always reached directly.
+        var isExternal = false
+        /// The proxy to use whatever those variables say.
+        var proxy: HTTPProxy?
 
         init(url: HTTPURL, authorityPEM: String? = nil, serverName: String? = nil) {
             self.url = url
             self.authorityPEM = authorityPEM
             self.serverName = serverName
+        }
+
+        /// Describes the server at a URL that a user gave.
+        init(external url: String, authorityPEM: String? = nil, serverName: String? = nil) throws {
+            self.init(url: try HTTPURL(remote: url), authorityPEM: authorityPEM, serverName: serverName)
+            self.isExternal = true
         }
     }
 
@@ -85,6 +95,7 @@ final class RemoteServers: Sendable {
     func client(_ peer: Peer, use: Use) async throws -> HTTPClient {
         var key = Key(peer: peer, use: use)
         key.peer.url.path = "/"
+        if peer.isExternal, peer.proxy == nil { key.peer.proxy = try ProxySettings.current.proxy(for: peer.url) }
         let (client, evicted) = try self.clients.withLock { clients in
             if let client = clients[key] { return (client, [HTTPClient]()) }
             var evicted: [HTTPClient] = []
@@ -92,7 +103,7 @@ final class RemoteServers: Sendable {
                 evicted = Array(clients.values)
                 clients = [:]
             }
-            var options = HTTPClientOptions()
+            var options = HTTPClientOptions(proxy: key.peer.proxy)
             options.version = use == .upgraded ? .http1 : .negotiated
             if use != .calls { options.connectionsMax = Self.proxiedMax }
             let client = try HTTPClient(

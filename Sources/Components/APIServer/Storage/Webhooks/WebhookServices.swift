@@ -45,7 +45,7 @@ struct WebhookServices: Sendable {
     }
 
     private func peer(_ target: Target) async throws -> RemoteServers.Peer {
-        if let text = target.url { return RemoteServers.Peer(url: try HTTPURL(remote: text)) }
+        if let text = target.url { return try RemoteServers.Peer(external: text) }
         guard let (namespace, name, port, path) = target.service else {
             throw StatusError.internalError("webhook has neither URL nor service")
         }

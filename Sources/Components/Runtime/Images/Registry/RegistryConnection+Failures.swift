@@ -51,6 +51,9 @@ extension RegistryConnection {
             return RuntimeError(.notFound, "\(name): not found: \(self.reference.registry) has no \(what)")
         case 400 where !url.isSecure:
             return RuntimeError(.failedPrecondition, "\(name): \(url.origin) returned status 400; it may require HTTPS")
+        case 407:
+            let remedy = "put the right ones into HTTP_PROXY, as http://USER:PASSWORD@HOST:PORT"
+            return RuntimeError(.failedPrecondition, "\(name): the proxy wants credentials (407): \(remedy)")
         case 429: return RuntimeError(.unavailable, "\(name): rate limited by the registry (429); try again later")
         default: return RuntimeError(.unavailable, "\(name): the registry returned status \(response.status)")
         }

@@ -127,7 +127,7 @@ final class RegistryConnection: Sendable {
     private func client(_ url: HTTPURL) throws -> HTTPClient {
         try self.state.withLock { state in
             if let client = state.clients[url.origin] { return client }
-            var options = HTTPClientOptions()
+            var options = HTTPClientOptions(proxy: try ProxySettings.current.proxy(for: url))
             options.version = .negotiated
             let own = url.origin == self.host.root.origin ? self.host.tls : TLSClientConfiguration()
             let tls = url.isSecure ? own : nil
