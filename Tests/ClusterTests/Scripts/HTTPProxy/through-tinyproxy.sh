@@ -109,4 +109,4 @@ sed -E "s|^( *)server: .*|\1server: https://api.test:6443\n\1tls-server-name: ku
     $KUBECONFIG >remote.kubeconfig
 $MCTL --kubeconfig remote.kubeconfig get namespaces
 echo "== requests"; tail -n +$((known + 1)) proxy.log | sed -n 's/.*Request (file descriptor [0-9]*): //p' | sort -u
-echo "== password shown"; grep -s sesame shown; find state -name '*.log' -exec grep sesame {} +
+echo "== password shown"; $M logs $F 2>&1 | cat - shown | grep sesame

@@ -2,7 +2,10 @@ internal import Core
 internal import Documents
 internal import Identity
 internal import KubernetesAPI
+internal import Logging
+internal import Logs
 internal import Synchronization
+internal import Transport
 
 /// Authenticates the tokens of one OpenID Connect provider. Its keys are fetched when they are first needed, and again
 /// when a token is signed with an unknown key.
@@ -66,7 +69,15 @@ final class OpenIDTokens: TokenVerifier {
     private func freshKeys(_ now: Instant) async throws -> OpenIDKeys {
         try await self.fetching.run {
             self.cache.withLock { $0.askedAt = now }
-            let keys = try await self.fetch()
+            let keys: OpenIDKeys
+            do {
+                keys = try await self.fetch()
+            } catch {
+                let cause = (error as? TransportError)?.dialingText ?? "\(error)"
+                self.servers.logger.failed(to: "fetch OIDC keys", self.issuer.url, cause: cause)
+                throw error
+            }
+            self.servers.logger.succeeded(to: "fetch OIDC keys", self.issuer.url)
             self.cache.withLock { cache in
                 cache.keys = keys
                 cache.fetchedAt = now

@@ -61,7 +61,7 @@ final class RemoteServers: Sendable {
         var use: Use
     }
 
-    private let logger: Logger
+    let logger: Logger
     private let clients = Mutex<[Key: HTTPClient]>([:])
 
     init(logger: Logger) {
