@@ -10,6 +10,7 @@ passed=0 failed=0
 
 machine() { "$here/machine.sh" "$@"; }
 on() { timeout 900 "$here/machine.sh" ssh "$1" bash checks.sh "${@:2}"; }
+behind_firewalls() { timeout 1500 "$here/machine.sh" ssh one bash firewalls.sh "$1"; }
 
 # Usage: check DESCRIPTION COMMAND...
 check() {
@@ -38,7 +39,7 @@ finish() {
 }
 
 boots() {
-    machine start "$1" && machine copy "$1" "$here"/{checks.sh,workload.yaml} "$MACHINES"/*.deb &&
+    machine start "$1" && machine copy "$1" "$here"/{checks.sh,firewalls.sh,workload.yaml} "$MACHINES"/*.deb &&
         on "$1" is_a_usual_debian
 }
 reboots_without_pods() { machine reboot one && on one notes_the_shutdown_time; }
@@ -100,4 +101,15 @@ require "the package installs there" on two installs
 require "it joins" joins
 check "its pod reaches a Service on the first through WireGuard" on one encrypts_between_nodes
 check "NetworkManager leaves Martlet's links alone" on two is_left_alone_by_network_manager
+
+machine stop two
+require "the first machine is reset, and gets a neighbour" behind_firewalls gets_a_neighbour
+require "pods and containers work when Docker comes after Martlet" behind_firewalls docker_comes_later
+check "they work after ufw enable, and port 6443 stays closed" behind_firewalls ufw_comes_later
+check "they work after ufw reloads and Docker restarts" behind_firewalls ufw_and_docker_reload
+check "they work when firewalld comes after Martlet" behind_firewalls firewalld_comes_later
+check "they work after firewalld reloads" behind_firewalls firewalld_reloads
+require "reset leaves no rule, and Docker its network" behind_firewalls resets
+check "after Docker and firewalld, all works, and reset restores their rules" behind_firewalls firewalld_comes_first
+check "after Docker and ufw, all works, and reset restores their rules" behind_firewalls ufw_comes_first
 finish

@@ -137,7 +137,6 @@ private struct FirewallPasses {
         if !options.hasExternalNetwork { traffic.nodePodRanges = options.nodePodRanges }
         traffic.publishedPorts = self.ingress.ports
         traffic.podPorts = Set([options.kubeletPort] + (options.isWorker ? [] : [options.securePort]))
-        traffic.loopbackPorts = Set(PortPlan(options).ports.map(\.port) + [options.securePort])
         guard options.isMultiNode else { return traffic }
         (traffic.tunnel, traffic.backend) = (options.tunnelName, options.networkBackend)
         traffic.nodePorts = [options.kubeletPort]

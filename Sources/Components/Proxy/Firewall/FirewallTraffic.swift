@@ -27,8 +27,6 @@ package struct FirewallTraffic: Hashable, Sendable {
     package var podPorts: Set<Int> = []
     /// The TCP ports of the node that are open to the other nodes.
     package var nodePorts: Set<Int> = []
-    /// The TCP ports at which the node's components reach each other.
-    package var loopbackPorts: Set<Int> = []
     private var nodes: Set<IPAddress> = []
 
     /// Describes the traffic of the pods on a bridge, in a cluster with one pod range for each IP family.
@@ -43,10 +41,7 @@ package struct FirewallTraffic: Hashable, Sendable {
     /// Returns the table that marks the traffic.
     func table(named name: String) -> NftTable {
         var table = NftTable(name: name, family: .inet)
-        let ports = [
-            "published": self.publishedPorts, "for-pods": self.podPorts, "for-nodes": self.nodePorts,
-            "for-loopback": self.loopbackPorts,
-        ]
+        let ports = ["published": self.publishedPorts, "for-pods": self.podPorts, "for-nodes": self.nodePorts]
         for (name, ports) in ports {
             table.collections[name] = .init(setOf: "inet_service", Set(ports.map { "\($0)" }))
         }
@@ -93,7 +88,8 @@ package struct FirewallTraffic: Hashable, Sendable {
         var conditions = [
             "tcp dport @published", "\(pods) ct status dnat", "\(pods) tcp dport @for-pods",
             "\(pods) icmpv6 type { nd-neighbor-solicit, nd-neighbor-advert }",
-            "iif lo ct status dnat", "iif lo tcp dport @for-loopback", "iif lo \(Self.known)",
+            // The node's components reach each other there, some at random ports.
+            "iif lo",
         ]
         for range in self.podRanges {
             let header = range.family.nftHeader
