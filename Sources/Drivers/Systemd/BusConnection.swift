@@ -4,7 +4,7 @@ internal import Linux
 
 /// A blocking D-Bus connection, confined to one thread.
 ///
-/// A connection serves one operation and is then closed. That takes well under a millisecond, and leaves nothing to
+/// A connection serves one operation and is then closed. That takes about three milliseconds, and leaves nothing to
 /// recover when the peer restarts or this process forks.
 final class BusConnection {
     /// The time for which an answer is awaited, which is libsystemd's default too.

@@ -22,6 +22,12 @@ struct CgroupFileWriter: CgroupWriter {
             try self.make(group)
             let path = group.path(self.driver)
             let files = settings.files(isUnified: self.layout.isUnified)
+            if self.driver == .systemd, self.layout.isUnified {
+                // systemd has made the directories, and enables no controller that it does not know, such as hugetlb.
+                for depth in group.words.indices {
+                    self.passOn(CgroupName(Array(group.words[..<depth])), only: Set(files.map(\.controller)))
+                }
+            }
             for file in files where self.layout.has(controller: file.controller) {
                 guard let directory = self.layout.directory(path, controller: file.controller) else { continue }
                 do throws(SyscallError) {
@@ -69,10 +75,11 @@ struct CgroupFileWriter: CgroupWriter {
 
     /// Enables a v2 cgroup's controllers for its children. A controller that cannot be enabled does not block the
     /// others; the failure shows when one of its files is written.
-    private func passOn(_ group: CgroupName) {
+    private func passOn(_ group: CgroupName, only wanted: Set<String>? = nil) {
         guard let directory = self.layout.directory(group.path(self.driver), controller: "") else { return }
         let passed = Self.words("\(directory)/cgroup.subtree_control")
-        for controller in Self.words("\(directory)/cgroup.controllers").subtracting(passed).sorted() {
+        let available = Self.words("\(directory)/cgroup.controllers")
+        for controller in available.intersection(wanted ?? available).subtracting(passed).sorted() {
             try? Self.write("+\(controller)", to: "\(directory)/cgroup.subtree_control")
         }
     }

@@ -69,7 +69,8 @@ struct SandboxScopes: Sendable {
 
     /// Starts the process that keeps a scope alive while no container runs, as systemd ends an empty one. Blocks.
     private static func startAnchor() throws -> Int32 {
-        let script = "sleep infinity < /dev/null > /dev/null 2>&1 & echo $!"
+        // It has the OOM score of Kubernetes' pause container.
+        let script = "echo -998 > /proc/self/oom_score_adj; sleep infinity < /dev/null > /dev/null 2>&1 & echo $!"
         let environment = ["PATH=/usr/bin:/bin"]
         let shell = Child(
             path: "/bin/sh",
