@@ -110,6 +110,21 @@ runs_the_workload() {
     in_pod server sh -c 'echo kept > /data/note; busybox sync'
 }
 
+is_found_well() {
+    eventually martlet status
+    martlet check
+}
+
+is_diagnosed_while_stopped() {
+    systemctl stop martlet
+    martlet status > stopped.txt || true
+    martlet support-bundle bundle.tar
+    systemctl start martlet
+    grep 'default/server  *server running' stopped.txt
+    tar -xOf bundle.tar --wildcards '*/martlet.log' | grep 'Ready after'
+    eventually martlet status
+}
+
 applies_limits() {
     prints $((64 << 20)) in_pod server cat /sys/fs/cgroup/memory.max
     prints '25000 100000' in_pod server cat /sys/fs/cgroup/cpu.max
@@ -347,7 +362,15 @@ END
 }
 shows_the_failed_pull() { martlet logs kubelet | grep 'Z warning kubelet: failed to pull image object=default/typo/typo'; }
 
+names_a_blocked_tunnel() {
+    nft 'add table inet fault { chain input { type filter hook prerouting priority -400; udp dport 51820 drop; }; }'
+    martlet check > blocked.txt || true
+    nft delete table inet fault
+    grep "WireGuard's UDP port 51820" blocked.txt
+}
+
 describe_machine() {
+    timeout 60 martlet status || true
     timeout 30 mctl get nodes,pods -o wide || true
     journalctl --unit martlet --lines 40 --no-pager
     tail -n 40 /var/log/martlet/martlet.log

@@ -68,6 +68,11 @@ check "the unit notifies systemd, and keeps that from its children" on one notif
 require "the node is back after a reboot without pods" reboots_without_pods
 require "the sample answers" on one runs_the_sample
 require "a pod with a claim answers by Service name, NodePort and Ingress" on one runs_the_workload
+# For egress, `martlet check` pings the default gateway, connects to its TCP port 53 (a refusal counts), and asks the name
+# servers of /etc/resolv.conf for `. NS` (any response counts). A pod must get the answers that its machine gets. If the
+# machine gets none, egress is skipped; if only the gateway answers, the name server is reported as dead.
+check "martlet status and check find nothing" on one is_found_well
+check "martlet status lists the pods of a stopped node, and the bundle has the journal" on one is_diagnosed_while_stopped
 check "limits reach the cgroup" on one applies_limits
 check "pods are in slices and scopes of systemd" on one uses_the_systemd_driver
 check "a container over its limit is OOMKilled" on one names_the_oom_kill
@@ -100,6 +105,8 @@ require "a second machine boots" boots two
 require "the package installs there" on two installs
 require "it joins" joins
 check "its pod reaches a Service on the first through WireGuard" on one encrypts_between_nodes
+for name in one two; do check "martlet status and check find nothing on $name" on $name is_found_well; done
+check "martlet check names a blocked WireGuard port" on one names_a_blocked_tunnel
 check "NetworkManager leaves Martlet's links alone" on two is_left_alone_by_network_manager
 
 machine stop two

@@ -21,8 +21,12 @@ package struct MartletCommand: AsyncParsableCommand {
                 name: "Cluster",
                 subcommands: [
                     UpCommand.self, StopCommand.self, ResetCommand.self, ConfigCommand.self, KubeconfigCommand.self,
-                    ImageCommand.self, LogsCommand.self,
+                    ImageCommand.self,
                 ]
+            ),
+            CommandGroup(
+                name: "Troubleshooting",
+                subcommands: [StatusCommand.self, CheckCommand.self, LogsCommand.self, SupportBundleCommand.self]
             ),
             CommandGroup(
                 name: "Multi-node",

@@ -50,6 +50,8 @@ package struct ManualBackup {
         }
         let writer = BackupWriter(options: options, store: store, includesVolumes: self.volumes, key: key)
         let (archive, warnings) = try await writer.write(to: path)
+        let place = path.hasPrefix("/") ? path : "\(CurrentProcess.directory ?? "")/\(path)"
+        try? ClusterLayout(options).lastBackup.write(["\(SystemWallClock().now().secondsSinceEpoch)", place])
         let console = Console()
         let count = archive.volumes.count { !VolumeDirectory.isSnapshot($0) }
         let volumes = self.volumes ? " and \(count) volume\(count == 1 ? "" : "s") of the node \(options.nodeName)" : ""

@@ -94,7 +94,7 @@ extension OwnedDirectory {
             names: [
                 "pki", "store", "images", "kubelet", "manifests", "cni", "logs", "audit", "shim", "node-flags",
                 "api-servers", "store-members", "before-upgrade", "nodes", "volumes", "crashes", "user-kubeconfigs",
-                "journal-unit", "proxy",
+                "journal-unit", "proxy", "last-backup",
                 // The runtime's records, with what containers have written.
                 "sandboxes", "containers",
             ],
@@ -114,6 +114,7 @@ extension OwnedDirectory {
             names: [
                 "martlet.pid", "martlet.log", "ready", "kernel-settings", "cni", "sample-image", "ingress",
                 "runtime.sock", "runtime.lock", "sandboxes", "containers", "netns", "s", "oci", "nodes", "log-level",
+                "health",
             ],
             signs: ["martlet.pid", "runtime.lock"],
             prepared: []

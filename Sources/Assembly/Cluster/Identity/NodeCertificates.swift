@@ -30,6 +30,20 @@ package struct NodeCertificates {
         return rows
     }
 
+    /// The times between which the certificates and CAs are valid. Missing ones are left out.
+    var validities: [NodeStatus.Certificate] {
+        let isWorker = self.options.isWorker
+        let own = isWorker ? ["kubelet-client", "kubelet-server"] : ClusterCertificate.allCases.map(\.path)
+        return (own + ClusterAuthority.allCases.map(\.rawValue)).compactMap { name in
+            let file = name + (isWorker && own.contains(name) ? "-current.pem" : ".crt")
+            guard let pem = Files.line("\(ClusterLayout(self.options).pki)/\(file)"),
+                let certificate = try? PeerCertificate(pem: pem)
+            else { return nil }
+            let (start, end) = (certificate.notBefore.secondsSinceEpoch, certificate.notAfter.secondsSinceEpoch)
+            return .init(name: name, isAuthority: !own.contains(name), notBefore: start, notAfter: end)
+        }
+    }
+
     private static func expiration(_ path: String) -> [String] {
         guard let end = Files.line(path).flatMap({ try? PeerCertificate(pem: $0) })?.notAfter else {
             return ["<missing>", ""]

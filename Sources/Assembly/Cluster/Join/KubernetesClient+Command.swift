@@ -46,14 +46,6 @@ func withStepTimeout<Result: Sendable>(
     _ awaited: String,
     _ body: @escaping @Sendable () async throws -> Result
 ) async throws -> Result {
-    try await withThrowingTaskGroup(of: Result.self) { group in
-        group.addTask { try await body() }
-        group.addTask {
-            try await SystemWallClock().sleep(for: .seconds(60))
-            throw BootstrapError(.notReady, "timed out after a minute waiting for \(awaited): run this command again")
-        }
-        defer { group.cancelAll() }
-        guard let result = try await group.next() else { throw CancellationError() }
-        return result
-    }
+    let complaint = "timed out after a minute waiting for \(awaited): run this command again"
+    return try await withTimeLimit(.seconds(60), complaint: complaint, body)
 }

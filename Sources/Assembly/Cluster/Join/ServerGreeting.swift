@@ -9,11 +9,11 @@ internal import Transport
 struct ServerGreeting: Sendable {
     /// The maximum clock skew. New certificates are backdated by five minutes, so a node that is further behind would
     /// consider its certificate not yet valid.
-    private static let clockSkewSecondsMax: Int64 = 300
+    static let clockSkewSecondsMax: Int64 = 300
 
     let minorVersion: Int?
     /// The seconds by which this machine's clock is ahead.
-    private let skewSeconds: Int64
+    let skewSeconds: Int64
 
     /// Queries the server without verifying its certificate, because verification would fail with a wrong clock.
     init(from endpoint: ControlPlaneEndpoint, logger: Logger) async throws {

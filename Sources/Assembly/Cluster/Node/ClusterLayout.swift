@@ -45,6 +45,10 @@ package struct ClusterLayout: Hashable, Sendable {
     var proxyVariables: SavedLines { SavedLines(path: "\(self.dataDirectory)/proxy") }
     /// The users' kubeconfigs that have this cluster's context, each as user ID, group ID and path.
     var userKubeconfigs: SavedLines { SavedLines(path: "\(self.dataDirectory)/user-kubeconfigs") }
+    /// The time of the last backup, in seconds since the epoch, and its path.
+    var lastBackup: SavedLines { SavedLines(path: "\(self.dataDirectory)/last-backup") }
+    /// The beginning of the paths of the `ComponentRecord`s.
+    var health: String { "\(self.stateDirectory)/health" }
     /// The program and the backup that an upgrade can go back to.
     var beforeUpgrade: String { "\(self.dataDirectory)/before-upgrade" }
     /// True if the machine holds a member of the store.

@@ -41,23 +41,43 @@ struct Preflight {
 
     /// Runs all checks, and throws a single error that lists every problem.
     func check() async throws {
-        var lines = ""
-        for check in Check.allCases {
-            // kubeadm's check names may have a suffix, as in Port-6443.
-            let ignored = self.options.ignoredChecks.map { $0.prefix { $0 != "-" } }
-            guard !ignored.contains("all"), !ignored.contains(check.rawValue.lowercased()[...]) else { continue }
-            let name = self.options.role == .single ? "" : "[\(check.rawValue)] "
-            for problem in try await self.problems(check) + self.found[check, default: []] {
-                lines += "\n  - \(name)\(problem)"
-            }
-        }
+        let lines = try await self.findings(of: Check.allCases).map { "\n  - \($0.what)" }.joined()
         guard lines.isEmpty else {
             throw BootstrapError(.notReady, "preflight checks failed, nothing was started:\(lines)")
         }
+        try self.checkSettings()
+    }
+
+    private func checkSettings() throws {
         try self.options.checkComponents()
         guard !self.options.isWorker else { return }
         try AdministratorFile(path: self.options.kubeconfigPath).checkIsReplaceable()
         if !self.replacesCluster { try self.options.checkFitsExistingCluster() }
+    }
+
+    /// Returns the problems for `martlet status` and `martlet check`. A node that runs has taken its ports itself.
+    func findings(isRunning: Bool) async -> [Finding] {
+        do {
+            let findings = try await self.findings(of: isRunning ? [.programs] : Check.allCases)
+            if !isRunning, findings.isEmpty { try self.checkSettings() }
+            return findings.map { finding in
+                guard let start = finding.what.firstRange(of: "(Debian: ")?.upperBound else { return finding }
+                return Finding(finding.what, remedy: "apt install \(finding.what[start...].prefix { $0 != ")" })")
+            }
+        } catch {
+            return [Finding("\(error)")]
+        }
+    }
+
+    private func findings(of checks: [Check]) async throws -> [Finding] {
+        // kubeadm's check names may have a suffix, as in Port-6443.
+        let ignored = self.options.ignoredChecks.map { $0.prefix { $0 != "-" } }
+        var findings: [Finding] = []
+        for check in checks where !ignored.contains("all") && !ignored.contains(check.rawValue.lowercased()[...]) {
+            let name = self.options.role == .single ? "" : "[\(check.rawValue)] "
+            findings += (try await self.problems(check) + self.found[check, default: []]).map { Finding(name + $0) }
+        }
+        return findings
     }
 
     /// Runs the additional checks for a machine that is about to join or create a multi-node cluster, and adds their

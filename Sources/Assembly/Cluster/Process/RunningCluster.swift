@@ -96,14 +96,23 @@ struct RunningCluster {
         }
     }
 
+    /// Returns the reason why the API server itself is not ready, whatever the health of the other components.
+    func apiFailure(_ configuration: ClientConfiguration) async throws -> String? {
+        try await self.failedCheck(configuration, ignoring: "[-]component/")?.text
+    }
+
     /// Returns the first failing check of `/readyz`, with the API server's message.
-    private func failedCheck(_ configuration: ClientConfiguration) async throws -> Problem? {
+    private func failedCheck(_ configuration: ClientConfiguration, ignoring prefix: String? = nil) async throws
+        -> Problem?
+    {
         let http = try HTTPClient(endpoint: configuration.endpoint, tls: configuration.tls, logger: self.logger)
         let problem = await Self.result { () -> Problem? in
             let report = try await Self.get("/readyz", http)
             guard report.status != 200 else { return nil }
-            let failed = report.text.split(separator: "\n").first { $0.hasPrefix("[-]") }
-            guard let failed else { return Problem(text: report.text) }
+            let all = report.text.split(separator: "\n").filter { $0.hasPrefix("[-]") }
+            guard let failed = all.first(where: { line in prefix.map { !line.hasPrefix($0) } ?? true }) else {
+                return all.isEmpty ? Problem(text: report.text) : nil
+            }
             let name = failed.dropFirst(3).prefix { $0 != " " }
             let reason = try await Self.get("/readyz/\(name)", http).text.trimmingPrefix("internal server error: ")
             // The store does not come back by itself in a moment.

@@ -15,19 +15,23 @@ final class Supervisor: Sendable {
 
     private let clock: any WallClock
     private let process: (board: ProcessBoard, role: ProcessRole)?
+    private let record: ComponentRecord?
     private let state: Mutex<State>
 
     /// - Parameters:
     ///   - startTime: the duration of startup; nil if it lasts until `didStart()` is called.
     ///   - process: the board on which a node's other processes see the components' health. If it is given, startup
     ///     ends at the latest when the whole node has started.
+    ///   - record: the file in which `martlet status` sees the components' health.
     init(
         startTime: Duration? = nil,
         sharing process: (board: ProcessBoard, role: ProcessRole)? = nil,
+        record: ComponentRecord? = nil,
         clock: any WallClock = SystemWallClock()
     ) {
         self.clock = clock
         self.process = process
+        self.record = record
         self.state = Mutex(State(startEnds: startTime.map { clock.steady() + $0 }))
     }
 
@@ -84,6 +88,7 @@ final class Supervisor: Sendable {
         self.state.withLock { state in
             let result = edit(&state.lives[name, default: ComponentLife()])
             if let process = self.process { process.board[process.role].publish(state.lives) }
+            self.record?.write(state.lives, clock: self.clock)
             return result
         }
     }

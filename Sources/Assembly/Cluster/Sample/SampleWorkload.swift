@@ -50,6 +50,7 @@ package struct SampleWorkload {
             try await self.waitForReplicas(client)
             return try await client.get(CoreV1.Service.self, namespace: "default", name: Self.name)
         }
+        try await self.console.step("pod network") { try await self.tryNetwork(service, client) }
         try await self.prove("ClusterIP", host: service.spec.clusterIP, port: 80)
         try await self.prove("NodePort", host: self.options.nodeAddress, port: Self.nodePort)
     }
@@ -67,6 +68,43 @@ package struct SampleWorkload {
                 )
             }
             try await Self.clock.sleep(for: Self.pollInterval)
+        }
+    }
+
+    /// Runs the trials of `martlet check` from inside a replica, because the host reaches pods even where they reach
+    /// nothing. Without a replica on this node, the check makes pods of its own.
+    private func tryNetwork(_ service: CoreV1.Service, _ client: KubernetesClient) async throws {
+        let node = NodeQuestions(options: self.options, logger: self.logger)
+        let causes = NetworkCauses(self.options, host: HostFacts(self.options, isRunning: true))
+        let pods = try await client.list(
+            CoreV1.Pod.self,
+            namespace: "default",
+            ListOptions(labelSelector: "app=\(Self.name)")
+        )
+        .items.filter { $0.status.phase == .running && $0.metadata.deletionTimestamp == nil }
+        let own = pods.filter { $0.spec.nodeName == self.options.nodeName }
+        let trials: [Trial]
+        if let name = own.first?.metadata.name, let pod = try await node.network(ofPod: name, namespace: "default") {
+            func addresses(_ pod: CoreV1.Pod) -> [IPAddress] { pod.status.podIPs.compactMap { IPAddress($0.ip) } }
+            let network = NetworkTrials(pod: pod, causes: causes, patience: .seconds(15))
+            let (neighbours, address) = (own.dropFirst().flatMap(addresses), IPAddress(service.spec.clusterIP))
+            let remotes = pods.filter { $0.spec.nodeName != self.options.nodeName }.map {
+                NetworkTrials.Remote(
+                    node: $0.spec.nodeName,
+                    nodeAddress: IPAddress($0.status.hostIP),
+                    addresses: addresses($0)
+                )
+            }
+            async let local = network.local(neighbours, service: address, servicePort: 80)
+            async let across = network.across(remotes)
+            async let dns = network.dns()
+            trials = await local + [across, dns]
+        } else {
+            trials = await TrialPods(node: node, causes: causes).run { Surroundings() }
+        }
+        let lines = trials.flatMap(\.findings).flatMap(\.lines).joined(separator: "\n")
+        guard lines.isEmpty else {
+            throw BootstrapError(.notReady, "the sample's pods have no working network:\n\(lines)")
         }
     }
 

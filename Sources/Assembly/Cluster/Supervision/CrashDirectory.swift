@@ -14,6 +14,11 @@ struct CrashDirectory {
 
     private var ledgerPath: String { "\(self.path)/objects.json" }
 
+    /// The paths of the reports, the oldest first.
+    var reports: [String] {
+        ((try? Files.names(in: self.path)) ?? []).filter { $0.hasSuffix(".txt") }.sorted().map { "\(self.path)/\($0)" }
+    }
+
     /// Writes a report, or writes it anew, and deletes the oldest ones.
     func save(_ text: String, as name: String) throws {
         try Files.makeRestricted(self.path)

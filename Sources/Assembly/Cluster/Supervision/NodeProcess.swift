@@ -34,7 +34,8 @@ struct NodeProcess: Sendable {
         didBecomeReady: @escaping @Sendable () async throws -> Void
     ) async throws {
         options.adoptProxies()
-        let supervisor = Supervisor(sharing: (self.board, self.role))
+        let record = ComponentRecord(ClusterLayout(options), role: self.role)
+        let supervisor = Supervisor(sharing: (self.board, self.role), record: record)
         if options.isWorker {
             let worker = WorkerNode(
                 options: options,

@@ -31,7 +31,7 @@ package struct PodRouter: Sendable {
         }
 
         /// The UDP port at which a node receives the tunnel's packets; nil if there is no tunnel.
-        var tunnelPort: Int? {
+        package var tunnelPort: Int? {
             switch self {
             case .routes, .external: nil
             case .auto, .vxlan: PodRouter.vxlanPort

@@ -8,6 +8,11 @@ extension EtcdStore {
         try await self.read(Etcd.ClusterService.memberList, Etcd.MemberListRequest { $0.linearizable = true }).members
     }
 
+    /// The status of the member that answers, which needs no quorum.
+    package func status() async throws -> Etcd.StatusResponse {
+        try await self.read(Etcd.MaintenanceService.status, Etcd.StatusRequest())
+    }
+
     /// Adds a member that does not count towards the quorum until it is promoted; returns all members.
     package func addLearner(peerURL: String) async throws -> [Etcd.Member] {
         let request = Etcd.MemberAddRequest { ($0.peerURLs, $0.isLearner) = ([peerURL], true) }

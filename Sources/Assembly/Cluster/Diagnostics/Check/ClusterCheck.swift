@@ -1,0 +1,88 @@
+internal import ArgumentParser
+internal import Core
+internal import Linux
+package import Logging
+internal import Signals
+
+/// Examines the machine before a start, and the cluster after it (`martlet check`).
+package struct ClusterCheck: Sendable {
+    private let node: NodeQuestions
+
+    /// Refers to the node that runs in the configuration's directories, or else to the one that it would start.
+    package init(_ configuration: ClusterConfiguration, logger: Logger) throws {
+        try HostRequirements.check()
+        let installed = try? InstalledNode.options(in: configuration.flags["--data-dir"] ?? SettingsFile.dataDirectory)
+        if let installed, Self.isRunning(installed) {
+            self.node = NodeQuestions(options: installed, logger: logger)
+            return
+        }
+        var configuration = configuration
+        try configuration.avoidHostNetworks()
+        self.node = NodeQuestions(options: try configuration.options(), logger: logger)
+    }
+
+    private static func isRunning(_ options: ClusterOptions) -> Bool {
+        LocalCluster(options)?.nodes.contains { $0.holder != nil }
+            ?? (ProcessLock.holder(path: ClusterLayout(options).pidFile) != nil)
+    }
+
+    /// Prints the results. Throws an `ExitCode` if a trial has failed, or after a signal, once its pods are deleted.
+    package func run(output: DiagnosticOutput) async throws {
+        let (options, console) = (self.node.options, Console())
+        let isRunning = Self.isRunning(options)
+        if output == .text {
+            console.line(isRunning ? "Checking the cluster" : "No cluster runs here: checking the machine for a start")
+        }
+        Signal.ignoreBrokenPipes()
+        let signals = await SignalTrap.stream(of: Signal.interrupt, Signal.terminate, Signal.hangUp)
+        let trials = try await withThrowingTaskGroup(of: [Trial].self) { group in
+            group.addTask { isRunning ? await self.afterStart() : await self.beforeStart() }
+            group.addTask {
+                for await number in signals { throw ExitCode(128 + number) }
+                return []
+            }
+            defer { group.cancelAll() }
+            return try await group.next() ?? []
+        }
+        let count = trials.flatMap(\.findings).count
+        let ending = count == 0 ? "All is well." : "\(count) problem\(count == 1 ? "" : "s")."
+        let lines = trials.flatMap(\.lines) + [ending]
+        console.line(output == .json ? try DiagnosticOutput.json(trials) : lines.joined(separator: "\n"))
+        guard count == 0 else { throw DiagnosticOutput.attention }
+    }
+
+    private func beforeStart() async -> [Trial] {
+        let options = self.node.options
+        let causes = NetworkCauses(options: options, host: HostFacts(options, isRunning: false))
+        async let surroundings = Surroundings(causes)
+        let findings = await Preflight(options: options).findings(isRunning: false) + causes.host.findings
+        return await [Trial("machine", "programs, kernel, ports, disks", findings: findings), surroundings.nameServers]
+    }
+
+    private func afterStart() async -> [Trial] {
+        if let cluster = LocalCluster(self.node.options) { return await self.trials(on: cluster) }
+        let status = await StatusSurvey(self.node.options, logger: self.node.logger).status()
+        let causes = NetworkCauses(self.node.options, host: status.host)
+        let surroundings = Task { await Surroundings(causes) }
+        var trials = [Trial("status", "machine, components, nodes, certificates", findings: status.attention)]
+        if status.apiFailure == nil, status.nodes.contains(where: { $0.name == status.name && $0.isReady }) {
+            trials += await TrialPods(node: self.node, causes: causes).run { await surroundings.value }
+        } else {
+            trials.append(Trial("pods", skipped: "they need the API and a node that is ready"))
+        }
+        return await trials + [surroundings.value.nameServers]
+    }
+
+    /// Checks from the first control plane that runs, which reaches all nodes, and adds the status of all machines.
+    private func trials(on cluster: LocalCluster) async -> [Trial] {
+        let status = await StatusSurvey(self.node.options, logger: self.node.logger).status()
+        let own = [Trial("status", "\(cluster.nodes.count) nodes", findings: status.attention)]
+        guard let node = cluster.nodes.first(where: { $0.isControlPlane && $0.name == status.name }) else { return own }
+        do {
+            let trials: [Trial] = try await node.report(of: "check", within: .seconds(180))
+            return own + trials.dropFirst()
+        } catch {
+            return own + [Trial("pods", finding: node.silence(error))]
+        }
+    }
+}

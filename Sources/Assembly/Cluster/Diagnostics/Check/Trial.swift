@@ -1,0 +1,28 @@
+/// The result of one thing that `martlet check` has tried.
+struct Trial: Codable, Sendable {
+    /// The outcome. Only `failed` needs attention.
+    enum Outcome: String, Codable, Sendable { case passed, skipped, failed }
+
+    var name: String
+    var outcome: Outcome
+    /// The subject of a trial that passed, or the reason why one was skipped.
+    var detail = ""
+    var findings: [Finding] = []
+
+    init(_ name: String, _ detail: String = "", findings: [Finding]) {
+        (self.name, self.detail, self.findings) = (name, detail, findings)
+        self.outcome = findings.isEmpty ? .passed : .failed
+    }
+
+    init(_ name: String, _ detail: String = "", finding: Finding?) {
+        self.init(name, detail, findings: finding.map { [$0] } ?? [])
+    }
+
+    init(_ name: String, skipped reason: String) { (self.name, self.outcome, self.detail) = (name, .skipped, reason) }
+
+    var lines: [String] {
+        guard self.outcome != .failed else { return self.findings.flatMap(\.lines) }
+        let row = [self.outcome == .passed ? "  ✓" : "  -", self.name, self.detail]
+        return [TextColumns(rows: [row, ["", String(repeating: " ", count: 28)]], gap: 1).lines[0]]
+    }
+}

@@ -1,0 +1,234 @@
+internal import Core
+internal import KubernetesAPI
+internal import KubernetesClient
+internal import Linux
+internal import Logging
+internal import Wire
+
+/// Makes the pods of `martlet check`, runs the trials between them, and removes them again, also if it is cancelled.
+///
+/// A control plane makes them in a new namespace, where no NetworkPolicy or quota applies. A worker may not create
+/// pods, so it uses static ones, and tries neither other nodes nor a volume.
+struct TrialPods: Sendable {
+    private static let startTime = Duration.seconds(40)
+    /// The number of other nodes that get a pod. In a larger cluster they are drawn by lot.
+    private static let nodesMax = 32
+    private static let clock = SystemWallClock()
+
+    let node: NodeQuestions
+    let causes: NetworkCauses
+    private let name = "\(TrialObjects.mark)-\(String(UInt32.random(in: 1 << 28...UInt32.max), radix: 16))"
+
+    private var options: ClusterOptions { self.node.options }
+
+    init(node: NodeQuestions, causes: NetworkCauses) { (self.node, self.causes) = (node, causes) }
+
+    /// - Parameter surroundings: the host's answers, which are awaited only when they are needed.
+    func run(surroundings: @escaping @Sendable () async -> Surroundings) async -> [Trial] {
+        do {
+            if self.options.isWorker { return try await self.withStaticPods(surroundings) }
+            let client = try KubernetesClient(self.node.clientConfiguration(), logger: self.node.logger)
+            var trials: [Trial]
+            do {
+                trials = try await withTimeLimit(Self.startTime * 3) {
+                    try await self.withObjects(client, surroundings)
+                }
+            } catch {
+                trials = [Self.failure(error)]
+            }
+            // A task of its own is not cancelled with this one.
+            if let finding = await Task(operation: { await self.removeObjects(client) }).value {
+                trials.append(Trial("cleanup", finding: finding))
+            }
+            await client.shutdown()
+            return trials
+        } catch {
+            return [Self.failure(error)]
+        }
+    }
+
+    private static func failure(_ error: any Error) -> Trial {
+        let remedy = "mend what `martlet status` names; an admission policy must allow namespaces of martlet.io/check"
+        return Trial("pods", finding: Finding("the check's pods did not start", cause: "\(error)", remedy: remedy))
+    }
+
+    private func withStaticPods(_ surroundings: @escaping @Sendable () async -> Surroundings) async throws -> [Trial] {
+        let directory =
+            self.options.value(of: "pod-manifest-path", for: .kubelet)?.nonEmpty ?? self.node.layout.manifests
+        try Files.makeDirectories(directory)
+        let limit = Self.clock.now().secondsSinceEpoch - TrialObjects.lifeSeconds
+        for file in try Files.names(in: directory) where file.hasPrefix(TrialObjects.mark + "-") {
+            if try FileStatus("\(directory)/\(file)").modifiedSeconds < limit {
+                try Files.remove("\(directory)/\(file)")
+            }
+        }
+        let names = ["client", "server"].map { "\(self.name)-\($0)" }
+        defer { for name in names { try? Files.remove("\(directory)/\(name).json") } }
+        for name in names {
+            // This namespace always exists, and hardly ever has a NetworkPolicy.
+            let pod = TrialObjects.pod(name, in: "kube-public", on: self.options.nodeName)
+            try Files.write(MessageJSONEncoder.encode(pod.underlying), to: "\(directory)/\(name).json", mode: 0o600)
+        }
+        var pods: [PodNamespace] = []
+        for name in names {
+            pods.append(try await self.network(of: "\(name)-\(self.options.nodeName)", in: "kube-public"))
+        }
+        let service = (IPAddress(self.options.apiServiceAddress), 443)
+        let trials = try await self.trials(from: pods[0], to: pods[1], service: service, remotes: nil, surroundings)
+        return trials + [Trial("other nodes, volume", skipped: "`martlet check` on a control plane tries these")]
+    }
+
+    private func withObjects(_ client: KubernetesClient, _ surroundings: @escaping @Sendable () async -> Surroundings)
+        async throws -> [Trial]
+    {
+        let own = self.options.nodeName
+        try await client.create(TrialObjects.namespace(self.name))
+        do {
+            // Pods are refused until this exists.
+            try await client.create(
+                CoreV1.ServiceAccount { ($0.metadata.namespace, $0.metadata.name) = (self.name, "default") }
+            )
+        } catch let error as StatusError where error.isAlreadyExists {}
+        let service = try await client.create(TrialObjects.service(of: "server", in: self.name))
+        for name in ["server", "client"] { try await client.create(TrialObjects.pod(name, in: self.name, on: own)) }
+        let others = try await client.list(CoreV1.Node.self).items.filter {
+            $0.metadata.name != own && $0.readyCondition?.status == .true
+        }
+        async let volume = self.volume(client)
+        async let started = others.shuffled().prefix(Self.nodesMax).sorted { $0.metadata.name < $1.metadata.name }
+            .enumerated().map { ($0.offset, $0.element) }.mapAtOnce { await self.remote($0, on: $1, client) }
+        var pods: [PodNamespace] = []
+        for name in ["client", "server"] {
+            _ = try await self.started(name, client)
+            pods.append(try await self.network(of: name, in: self.name))
+        }
+        let remotes = await started
+        let unstarted = remotes.compactMap(\.finding)
+        let trials = try await self.trials(
+            from: pods[0],
+            to: pods[1],
+            service: (IPAddress(service.spec.clusterIP), NetworkTrials.port),
+            remotes: remotes.compactMap(\.remote),
+            surroundings
+        )
+        return await (unstarted.isEmpty ? [] : [Trial("pods", findings: unstarted)]) + trials + [volume]
+    }
+
+    private func trials(
+        from pod: PodNamespace,
+        to server: PodNamespace,
+        service: (address: IPAddress?, port: Int),
+        remotes: [NetworkTrials.Remote]?,
+        _ surroundings: @escaping @Sendable () async -> Surroundings
+    ) async throws -> [Trial] {
+        let listeners = try await NetworkProbe.onThread(in: server) {
+            try server.addresses.map { try ProbeSocket(listeningAt: $0, port: NetworkTrials.port) }
+        }
+        defer { withExtendedLifetime(listeners) {} }
+        let network = NetworkTrials(pod: pod, causes: self.causes)
+        async let local = network.local(server.addresses, service: service.address, servicePort: service.port)
+        async let dns = network.dns()
+        async let egress = network.egress(await surroundings())
+        var across: [Trial] = []
+        if let remotes { across = [await network.across(remotes)] }
+        var places = (remotes ?? []).flatMap { remote in remote.addresses.map { (name: remote.node, address: $0) } }
+        for probe in await surroundings().answered {
+            if case .echo = probe.kind { places.append(("the gateway \(probe.address)", probe.address)) }
+        }
+        let mtu = await network.mtu(to: places + server.addresses.map { ("a pod on this node", $0) })
+        return await local + across + [dns, egress, mtu]
+    }
+
+    private func remote(_ index: Int, on node: CoreV1.Node, _ client: KubernetesClient) async -> (
+        remote: NetworkTrials.Remote?, finding: Finding?
+    ) {
+        let name = node.metadata.name
+        do {
+            try await client.create(TrialObjects.pod("peer-\(index)", in: self.name, on: name))
+            let addresses = try await self.started("peer-\(index)", client).status.podIPs.compactMap {
+                IPAddress($0.ip)
+            }
+            let own = node.status.addresses.first { $0.type == .internalIP }.flatMap { IPAddress($0.address) }
+            return (.init(node: name, nodeAddress: own, addresses: addresses), nil)
+        } catch {
+            return (
+                nil, Finding("no pod starts on \(name)", cause: "\(error)", remedy: "run `martlet check` on \(name)")
+            )
+        }
+    }
+
+    /// Claims a local volume, and writes and reads a file where the kubelet has mounted it for the pod.
+    private func volume(_ client: KubernetesClient) async -> Trial {
+        do {
+            let classes = try await client.list(StorageV1.StorageClass.self).items
+            let local = classes.first { $0.provisioner == CSI.LocalDriver.name && $0.reclaimPolicy == .delete }
+            guard self.options.addOns.volumes.isEnabled, let className = local?.metadata.name else {
+                return Trial("volume", skipped: "no StorageClass has local volumes that are deleted with their claims")
+            }
+            let objects = TrialObjects.volume(in: self.name, on: self.options.nodeName, className: className)
+            try await client.create(objects.claim)
+            try await client.create(objects.pod)
+            let uid = try await self.started(TrialObjects.volumeName, client).metadata.uid
+            let mounts = "\(self.node.layout.kubelet)/pods/\(uid)/volumes/kubernetes.io~csi"
+            let (path, bytes) = ("\(mounts)/\(try Files.names(in: mounts).first ?? "")/mount/check", Array(uid.utf8))
+            try await NetworkProbe.onThread(in: nil) {
+                try Files.replace(path, with: bytes)
+                guard try Files.read(path) == bytes else { throw BootstrapError(.file, "\(path) has lost its content") }
+            }
+            return Trial("volume", "StorageClass \(className)", finding: nil)
+        } catch {
+            let remedy = "see `df \(self.node.layout.volumes)` and `martlet logs local-volumes`"
+            return Trial("volume", finding: Finding("a pod cannot use a new volume", cause: "\(error)", remedy: remedy))
+        }
+    }
+
+    /// Waits until a pod has its addresses. Throws the kubelet's complaint if it keeps failing to make the sandbox.
+    private func started(_ name: String, _ client: KubernetesClient) async throws -> CoreV1.Pod {
+        let start = Self.clock.steady()
+        while true {
+            let pod = try await client.get(CoreV1.Pod.self, namespace: self.name, name: name)
+            if !pod.status.podIPs.isEmpty { return pod }
+            if pod.status.phase == .failed { throw BootstrapError(.notReady, pod.status.message) }
+            let waited = Self.clock.steady() - start
+            if waited > .seconds(5) {
+                let selection = ListOptions(fieldSelector: "involvedObject.name=\(name),type=Warning")
+                let events = try await client.list(CoreV1.Event.self, namespace: self.name, selection).items
+                let fatal = events.last { ["FailedCreatePodSandBox", "ProvisioningFailed"].contains($0.reason) }
+                if fatal != nil || waited > Self.startTime {
+                    throw BootstrapError(.notReady, (fatal ?? events.last)?.message ?? "its kubelet has not started it")
+                }
+            }
+            try await Self.clock.sleep(for: min(.milliseconds(50) + waited / 10, .seconds(1)))
+        }
+    }
+
+    private func network(of name: String, in namespace: String) async throws -> PodNamespace {
+        let deadline = Self.clock.steady() + Self.startTime
+        while Self.clock.steady() < deadline {
+            if let network = try await self.node.network(ofPod: name, namespace: namespace) { return network }
+            try await Self.clock.sleep(for: .milliseconds(100))
+        }
+        throw BootstrapError(.notReady, "the runtime has made no network for \(name): see `martlet logs kubelet`")
+    }
+
+    /// Deletes this check's namespace, and those that killed checks have left.
+    private func removeObjects(_ client: KubernetesClient) async -> Finding? {
+        do {
+            try await withTimeLimit(.seconds(10)) {
+                let limit = Self.clock.now().secondsSinceEpoch - TrialObjects.lifeSeconds
+                let selection = ListOptions(labelSelector: "martlet.io/check=true")
+                for namespace in try await client.list(CoreV1.Namespace.self, selection).items {
+                    let name = namespace.metadata.name
+                    let isOld =
+                        namespace.metadata.creationTimestamp.seconds < limit && namespace.status.phase == .active
+                    guard name == self.name || isOld && name.hasPrefix(TrialObjects.mark + "-") else { continue }
+                    try await client.delete(CoreV1.Namespace.self, name: name)
+                }
+            }
+            return nil
+        } catch {
+            let remedy = "kubectl delete namespace \(self.name)"
+            return Finding("the check's namespace was not deleted", cause: "\(error)", remedy: remedy)
+        }
+    }
+}

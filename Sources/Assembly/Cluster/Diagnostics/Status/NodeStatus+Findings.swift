@@ -1,0 +1,138 @@
+internal import Core
+internal import KubernetesClient
+
+// The judgement of a status. It does no I/O.
+extension NodeStatus {
+    /// A crash needs attention for this long.
+    private static let crashSeconds: Int64 = 3600
+    /// The time that a backup may take after it has become due.
+    private static let backupGraceSeconds: Int64 = 900
+    private static let expiryWarningSeconds: Int64 = 30 * 86_400
+    private static let setClock = "timedatectl set-ntp true"
+
+    /// All that needs attention, with causes before their effects.
+    var findings: [Finding] {
+        self.host.findings + self.clockFindings + self.certificateFindings + self.componentFindings
+            + self.storeFindings + self.nodeFindings + self.recordFindings
+    }
+
+    private var componentFindings: [Finding] {
+        guard self.process != nil else {
+            return [Finding("Martlet is not running", remedy: "systemctl start martlet, or martlet up --detach")]
+        }
+        var findings = self.components.compactMap { component in
+            component.failure.map {
+                Finding("\(component.name) is unhealthy", cause: $0, remedy: "see `martlet logs`; it is restarted")
+            }
+        }
+        if self.host.uplink == nil {
+            findings.append(
+                Finding(
+                    "no link has the node's address \(self.address)",
+                    cause: "the machine has lost it, or has got another",
+                    remedy: self.host.lostAddressRemedy
+                )
+            )
+        }
+        guard let failure = self.apiFailure else { return findings }
+        let remedy =
+            self.role == NodeRole.worker.rawValue
+            ? "run `martlet status` on a control plane, and check that its firewall lets this machine in"
+            : "mend the other findings first; then see `martlet logs`"
+        return findings + [Finding("the API does not serve", cause: failure, remedy: remedy)]
+    }
+
+    private var storeFindings: [Finding] {
+        self.store.compactMap { member -> Finding? in
+            let name = "the store's member \(member.name)"
+            if let failure = member.failure {
+                let step = "run `martlet status` on \(member.name)"
+                let isOwn = member.name == self.name
+                let remedy = isOwn ? "see `martlet logs`" : "\(step); if it is gone for good, delete its Node"
+                return Finding("\(name) does not answer", cause: failure, remedy: remedy)
+            }
+            let remedy = "delete objects that you do not need, or raise store.quotaBytes"
+            if let alarm = member.alarms.first {
+                let step = alarm.contains("NOSPACE") ? remedy : "start the other control planes, and see `martlet logs`"
+                return Finding("\(name) reports an error", cause: alarm, remedy: step)
+            }
+            guard let size = member.sizeBytes, let quota = self.storeQuotaBytes, size > quota / 10 * 9 else {
+                return nil
+            }
+            return Finding("\(name) uses \(size >> 20) MiB of its quota of \(quota >> 20)", remedy: remedy)
+        }
+    }
+
+    private var nodeFindings: [Finding] {
+        self.nodes.flatMap { node in
+            let remedy = "run `martlet status` on \(node.name)"
+            let pressures = node.pressures.map {
+                Finding("the node \(node.name) has \($0)", remedy: "see `kubectl describe node \(node.name)`")
+            }
+            guard !node.isReady else { return pressures }
+            let step = node.name == self.name ? "see `martlet logs kubelet`" : remedy
+            return [Finding("the node \(node.name) is not ready", cause: node.message.nonEmpty, remedy: step)]
+        }
+    }
+
+    private var clockFindings: [Finding] {
+        func offset(_ seconds: Int64) -> String {
+            "\(TextColumns.age(Int64(clamping: seconds.magnitude))) \(seconds > 0 ? "ahead of" : "behind")"
+        }
+        let cause = "one of the two has no time synchronization; certificates and tokens then seem invalid"
+        var findings = self.nodes.compactMap { node -> Finding? in
+            // A node that is ready renews its Lease every half minute at least.
+            guard node.isReady, node.name != self.name, let skew = node.renewedAt.map({ $0 &- self.time }),
+                skew.magnitude > ServerGreeting.clockSkewSecondsMax
+            else { return nil }
+            let what = "the clock of the node \(node.name) is \(offset(skew)) this machine's"
+            return Finding(what, cause: cause, remedy: "\(Self.setClock), on the one whose `date` is wrong")
+        }
+        if let skew = self.clockSkewSeconds, skew.magnitude > ServerGreeting.clockSkewSecondsMax {
+            let what = "this machine's clock is \(offset(skew)) the control plane's"
+            findings.append(Finding(what, cause: cause, remedy: Self.setClock))
+        }
+        guard let early = self.certificates.first(where: { $0.notBefore > self.time }) else { return findings }
+        let what = "this machine's clock is \(offset(self.time &- early.notBefore)) the certificate \(early.name)"
+        let reason = "the clock is wrong now, or was when the certificate was issued"
+        return findings + [
+            Finding(what, cause: reason, remedy: "\(Self.setClock); if it is right: martlet certs renew")
+        ]
+    }
+
+    private var certificateFindings: [Finding] {
+        self.certificates.compactMap { certificate in
+            // Certificates are renewed with a third of their life left, or a tenth for a kubelet's.
+            let rest = certificate.notAfter &- self.time
+            guard rest < min((certificate.notAfter &- certificate.notBefore) / 15, Self.expiryWarningSeconds) else {
+                return nil
+            }
+            let when = rest < 0 ? "expired \(TextColumns.age(0 &- rest)) ago" : "expires in \(TextColumns.age(rest))"
+            let renewal = self.role == NodeRole.worker.rawValue ? "run `martlet join` again" : "martlet certs renew"
+            return Finding(
+                "the certificate \(certificate.name) \(when)",
+                cause: certificate.isAuthority ? nil : "the node was off when it was due, or the clock is wrong",
+                remedy: certificate.isAuthority ? "rotate it: see `martlet certs --help`" : renewal
+            )
+        }
+    }
+
+    private var recordFindings: [Finding] {
+        var findings: [Finding] = []
+        if let crash = self.lastCrash, (0..<Self.crashSeconds).contains(self.time &- crash.time) {
+            findings.append(
+                Finding(
+                    "a process crashed \(TextColumns.age(self.time - crash.time)) ago",
+                    cause: crash.summary,
+                    remedy: "see \(crash.path); unless it was killed, please report it with `martlet support-bundle`"
+                )
+            )
+        }
+        guard let interval = self.backupIntervalSeconds, let start = self.startedAt else { return findings }
+        let due = max(start, self.lastBackup.map { $0.time &+ interval } ?? 0)
+        guard self.time &- due > Self.backupGraceSeconds else { return findings }
+        let what = "the scheduled backup is \(TextColumns.age(self.time &- due)) overdue"
+        let cause = "its directory is full or cannot be written, or its key cannot be read"
+        return findings + [Finding(what, cause: cause, remedy: "`martlet backup DIRECTORY` shows the error")]
+    }
+}

@@ -1,0 +1,81 @@
+/// The state of a node and its cluster, as `martlet status -o json` prints it. Times are seconds since the epoch.
+struct NodeStatus: Codable, Sendable {
+    /// A process, or a component that runs in one.
+    struct Component: Codable, Sendable {
+        var name: String
+        /// The reason why it is unhealthy; nil if it is healthy.
+        var failure: String?
+    }
+
+    /// A member of the store.
+    struct Member: Codable, Sendable {
+        var name: String
+        var sizeBytes: Int64?
+        var isLeader = false
+        var isLearner = false
+        var alarms: [String] = []
+        /// The reason why it did not answer.
+        var failure: String?
+    }
+
+    /// A Node of the cluster.
+    struct Node: Codable, Sendable {
+        var name: String
+        var isReady: Bool
+        var version = ""
+        /// The message of its Ready condition.
+        var message = ""
+        /// The other conditions that are true, such as DiskPressure.
+        var pressures: [String] = []
+        /// The last renewal of its Lease, by its own clock.
+        var renewedAt: Int64?
+    }
+
+    /// A certificate of this node, or a CA.
+    struct Certificate: Codable, Sendable {
+        var name: String
+        var isAuthority = false
+        var notBefore: Int64
+        var notAfter: Int64
+    }
+
+    /// A backup or a crash report.
+    struct Record: Codable, Sendable {
+        var time: Int64
+        var path: String
+        var summary: String?
+    }
+
+    /// A pod as the runtime knows it.
+    struct Pod: Codable, Sendable {
+        var namespace: String
+        var name: String
+        /// The state of each container, by name.
+        var containers: [String: String]
+    }
+
+    var name: String
+    var role: String
+    var address: String
+    var version = ProgramVersion.text
+    var time: Int64
+    /// The PID of the supervisor; nil if the node is stopped.
+    var process: Int32?
+    var startedAt: Int64?
+    var components: [Component] = []
+    /// The reason why the API does not serve; nil if it does.
+    var apiFailure: String?
+    /// The seconds by which this machine's clock is ahead of the API server's. Only a worker has it.
+    var clockSkewSeconds: Int64?
+    var store: [Member] = []
+    var storeQuotaBytes: Int64?
+    var nodes: [Node] = []
+    var certificates: [Certificate] = []
+    var lastBackup: Record?
+    var backupIntervalSeconds: Int64?
+    var lastCrash: Record?
+    var host = HostFacts()
+    /// The pods on this node. They are listed only while the API does not serve.
+    var pods: [Pod]?
+    var attention: [Finding] = []
+}

@@ -1,0 +1,217 @@
+internal import Core
+internal import Identity
+internal import KubernetesAPI
+internal import KubernetesClient
+internal import Linux
+package import Logging
+internal import Runtime
+internal import Store
+internal import Wire
+
+/// Gathers the status of this machine's node (`martlet status`). All servers are asked at the same time.
+package struct StatusSurvey: Sendable {
+    private let node: NodeQuestions
+
+    private var options: ClusterOptions { self.node.options }
+
+    /// Refers to the node that has these options.
+    package init(_ options: ClusterOptions, logger: Logger) {
+        self.node = NodeQuestions(options: options, logger: logger)
+    }
+
+    /// Prints the status. Throws an `ExitCode` if something needs attention.
+    package func run(output: DiagnosticOutput) async throws {
+        let status = await self.status()
+        Console().line(output == .json ? try DiagnosticOutput.json(status) : status.lines.joined(separator: "\n"))
+        guard status.attention.isEmpty else { throw DiagnosticOutput.attention }
+    }
+
+    func status() async -> NodeStatus {
+        if let cluster = LocalCluster(self.options) { return await self.status(of: cluster) }
+        var status = self.blankStatus
+        status.process = self.node.process
+        let isRunning = status.process != nil
+        async let preflight = Preflight(options: self.options).findings(isRunning: isRunning)
+        status.host = await HostFacts.settled(self.options, isRunning: isRunning)
+        status.certificates = NodeCertificates(self.options).validities
+        self.addRecords(to: &status)
+        if let process = status.process {
+            status.startedAt = (try? FileStatus(self.node.layout.pidFile)).map { Int64($0.modifiedSeconds) }
+            status.components = self.components(of: process)
+            await self.addAnswers(to: &status)
+        } else {
+            status.pods = self.pods(try? await self.node.inventory())
+        }
+        status.attention = await preflight + status.findings
+        return status
+    }
+
+    private var blankStatus: NodeStatus {
+        let now = SystemWallClock().now().secondsSinceEpoch
+        let options = self.options
+        return NodeStatus(name: options.nodeName, role: options.role.rawValue, address: options.nodeAddress, time: now)
+    }
+
+    /// Returns the status of the first local node that has an API, with the findings of all of them.
+    private func status(of cluster: LocalCluster) async -> NodeStatus {
+        let reports = await cluster.nodes.mapAtOnce { node -> (status: NodeStatus?, findings: [Finding]) in
+            do {
+                let status: NodeStatus = try await node.report(of: "status", within: probeTimeLimit * 5)
+                return (status, status.attention.map { $0.on(node.name) })
+            } catch {
+                return (nil, [node.silence(error)])
+            }
+        }
+        let all = reports.compactMap(\.status)
+        var status = all.first { $0.process != nil && $0.apiFailure == nil } ?? all.first ?? self.blankStatus
+        if status.pods != nil { status.pods = all.flatMap { $0.pods ?? [] } }
+        status.lastCrash = all.compactMap(\.lastCrash).max { $0.time < $1.time }
+        let host = HostFacts(self.options, isRunning: !all.isEmpty)
+        (status.host.firewalls, status.host.httpProxy) = (host.firewalls, host.httpProxy)
+        let stopped = [Finding("the cluster is not running", remedy: "martlet up")]
+        let isOff = cluster.nodes.allSatisfy { $0.holder == nil }
+        status.attention = isOff ? stopped : host.networkFindings + reports.flatMap(\.findings)
+        return status
+    }
+
+    private func addAnswers(to status: inout NodeStatus) async {
+        async let store = self.members()
+        async let skew = self.clockSkew()
+        async let inventory = try? self.node.inventory()
+        async let nodes = try? self.node.askAPI { [options] in try await Self.nodes($0, options: options) }
+        async let failure = self.apiFailure()
+        (status.store, status.clockSkewSeconds, status.nodes) = await (store, skew, nodes ?? [])
+        status.apiFailure = await failure
+        if self.options.externalStore == nil, !self.options.isWorker {
+            status.storeQuotaBytes = Int64(
+                self.options.storeQuotaBytes ?? StoreMemberConfiguration(dataDirectory: "").quotaBytes
+            )
+        }
+        let answer = await inventory
+        if answer == nil {
+            status.components.removeAll { $0.name == "runtime" && $0.failure == nil }
+            if !status.components.contains(where: { $0.name == "runtime" }) {
+                status.components.append(.init(name: "runtime", failure: "its socket does not answer"))
+            }
+        }
+        if status.apiFailure != nil { status.pods = self.pods(answer) }
+    }
+
+    private func components(of supervisor: Int32) -> [NodeStatus.Component] {
+        let stats = ProcessTree.forks(of: supervisor).compactMap { Files.line("/proc/\($0)/stat") }
+        return ProcessRole.all(for: self.options).flatMap { role -> [NodeStatus.Component] in
+            let name = role.processName
+            // The state follows the name in parentheses (proc(5)).
+            let stat = stats.first { $0.contains("(\(name)) ") }
+            guard let stat, !stat.contains(") T ") else {
+                return [.init(name: name, failure: stat == nil ? "its process has ended" : "its process is stopped")]
+            }
+            // Components of these names only run others, and are worth naming only if they fail.
+            let parts = ComponentRecord(self.node.layout, role: role).read(now: SystemWallClock().now())
+            return [.init(name: name)]
+                + parts.filter { $0.failure != nil || !["node", "control-plane"].contains($0.name) }
+        }
+    }
+
+    private func apiFailure() async -> String? {
+        do {
+            let (configuration, options, logger) = (try self.node.clientConfiguration(), self.options, self.node.logger)
+            return try await withTimeLimit {
+                try await RunningCluster(options: options, process: 0, logger: logger).apiFailure(configuration)
+            }
+        } catch {
+            return "\(error)"
+        }
+    }
+
+    private func clockSkew() async -> Int64? {
+        guard self.options.isWorker else { return nil }
+        let (balancer, logger) = (
+            ControlPlaneEndpoint(host: "127.0.0.1", port: self.options.securePort), self.node.logger
+        )
+        return try? await withTimeLimit { try await ServerGreeting(from: balancer, logger: logger).skewSeconds }
+    }
+
+    private static func nodes(_ client: KubernetesClient, options: ClusterOptions) async throws -> [NodeStatus.Node] {
+        let nodes: [CoreV1.Node]
+        var leases: [CoordinationV1.Lease] = []
+        if options.isWorker {
+            nodes = [try await client.get(CoreV1.Node.self, name: options.nodeName)]
+        } else {
+            nodes = try await client.list(CoreV1.Node.self).items
+            leases = try await client.list(CoordinationV1.Lease.self, namespace: "kube-node-lease").items
+        }
+        let renewals = Dictionary(leases.map { ($0.metadata.name, $0.spec.renewTime?.seconds ?? 0) }) { first, _ in
+            first
+        }
+        return nodes.map { node in
+            NodeStatus.Node(
+                name: node.metadata.name,
+                isReady: node.readyCondition?.status == .true,
+                version: node.status.nodeInfo.kubeletVersion,
+                message: node.readyCondition?.message ?? "",
+                pressures: node.status.conditions.filter { $0.status == .true }.map(\.type.rawValue).filter {
+                    $0.hasSuffix("Pressure") || $0 == "NetworkUnavailable"
+                },
+                renewedAt: renewals[node.metadata.name].flatMap { $0 > 0 ? $0 : nil }
+            )
+        }
+    }
+
+    private func members() async -> [NodeStatus.Member] {
+        guard !self.options.isWorker, let store = try? StoreMembership(self.options, logger: self.node.logger) else {
+            return []
+        }
+        let others: [(name: String, urls: [String])] = store.others.map { ($0.name, [$0.url]) }
+        let all = self.options.externalStore == nil ? [(self.options.nodeName, [])] + others : [("external etcd", [])]
+        return await all.mapAtOnce { name, urls in
+            do {
+                let answer = try await withTimeLimit { try await store.withClient(of: urls) { try await $0.status() } }
+                let isLeader = answer.leader == answer.header.memberId
+                return .init(
+                    name: name,
+                    sizeBytes: answer.dbSize,
+                    isLeader: isLeader,
+                    isLearner: answer.isLearner,
+                    alarms: answer.errors
+                )
+            } catch {
+                return .init(name: name, failure: "\(error)")
+            }
+        }
+    }
+
+    /// - Parameter answer: the runtime's lists; nil to read its records instead.
+    private func pods(_ answer: RuntimeInventory?) -> [NodeStatus.Pod] {
+        let inventory = answer ?? RuntimeInventory(recordsOf: self.options.runtimeConfiguration)
+        let containers = Dictionary(grouping: inventory.containers, by: \.podSandboxId)
+        return inventory.sandboxes.filter { $0.state == .sandboxReady }.map { sandbox in
+            let states = containers[sandbox.id, default: []].map {
+                ($0.metadata.name, $0.state == .containerRunning ? "running" : "not running")
+            }
+            let (namespace, name) = (sandbox.metadata.namespace, sandbox.metadata.name)
+            return .init(namespace: namespace, name: name, containers: Dictionary(states) { $0 == "running" ? $0 : $1 })
+        }.sorted { "\($0.namespace)/\($0.name)" < "\($1.namespace)/\($1.name)" }
+    }
+
+    private func addRecords(to status: inout NodeStatus) {
+        let layout = self.node.layout
+        let backup = layout.lastBackup.lines
+        if backup.count == 2, let time = Int64(backup[0]) { status.lastBackup = .init(time: time, path: backup[1]) }
+        if let schedule = self.options.backupSchedule {
+            status.backupIntervalSeconds = schedule.intervalSeconds
+            let names = (try? Files.names(in: schedule.directory)) ?? []
+            if let last = BackupSchedule.backups(among: names, node: self.options.nodeName).last,
+                last.seconds > status.lastBackup?.time ?? 0
+            {
+                status.lastBackup = .init(time: last.seconds, path: "\(schedule.directory)/\(last.name)")
+            }
+        }
+        guard let path = CrashDirectory(path: layout.crashes).reports.last, let file = try? FileStatus(path) else {
+            return
+        }
+        let summary = SavedLines(path: path).lines.filter { $0.hasPrefix("process: ") || $0.hasPrefix("cause: ") }
+            .map { $0.drop { $0 != " " }.dropFirst() }.joined(separator: ", ")
+        status.lastCrash = .init(time: Int64(file.modifiedSeconds), path: path, summary: summary)
+    }
+}

@@ -1,0 +1,32 @@
+internal import Core
+
+/// The time after which a server counts as silent for `martlet status`.
+let probeTimeLimit = Duration.seconds(4)
+
+/// Runs `body`. After the limit, cancels it and throws an error with the complaint.
+func withTimeLimit<Result: Sendable>(
+    _ limit: Duration = probeTimeLimit,
+    complaint: String? = nil,
+    _ body: @escaping @Sendable () async throws -> Result
+) async throws -> Result {
+    try await withThrowingTaskGroup(of: Result.self) { group in
+        group.addTask { try await body() }
+        group.addTask {
+            try await SystemWallClock().sleep(for: limit)
+            throw BootstrapError(.notReady, complaint ?? "no answer within \(limit.components.seconds) s")
+        }
+        defer { group.cancelAll() }
+        guard let result = try await group.next() else { throw CancellationError() }
+        return result
+    }
+}
+
+extension Sequence where Element: Sendable {
+    /// Transforms all elements at the same time, so that their timeouts do not add up. The order is kept.
+    func mapAtOnce<Value: Sendable>(_ transform: @escaping @Sendable (Element) async -> Value) async -> [Value] {
+        await withTaskGroup(of: (Int, Value).self) { group in
+            for (index, element) in self.enumerated() { group.addTask { (index, await transform(element)) } }
+            return await group.reduce(into: []) { $0.append($1) }.sorted { $0.0 < $1.0 }.map(\.1)
+        }
+    }
+}

@@ -1,0 +1,25 @@
+internal import ArgumentParser
+internal import Cluster
+
+/// `martlet check`: the machine before a start, and the cluster after it.
+struct CheckCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "check",
+        abstract: "Examine the machine before a start, or try the network and a volume of the running cluster.",
+        discussion: """
+            Before a start it takes the settings of `martlet up`. On a running cluster it makes pods that need no \
+            image, tries pod to pod on and across nodes, a Service, DNS, egress, the MTU and a volume from inside one, \
+            and deletes them again. The exit status is 0 if all is well, and 2 if something has failed.
+            """
+    )
+
+    @Option(name: .shortAndLong, help: "The output format.") var output = DiagnosticOutput.text
+    @OptionGroup(visibility: .hidden) var node: NodeFlags
+    @OptionGroup var logging: LoggingFlags
+
+    func run() async throws {
+        try HostRequirements.check()
+        let configuration = try ClusterConfiguration(arguments: Array(CommandLine.arguments.dropFirst(2)))
+        try await ClusterCheck(configuration, logger: self.logging.logger()).run(output: self.output)
+    }
+}

@@ -1,0 +1,26 @@
+internal import ArgumentParser
+internal import Cluster
+
+extension DiagnosticOutput: ExpressibleByArgument {}
+
+/// `martlet status`: the node and its cluster on one screen.
+struct StatusCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "status",
+        abstract: "Show the health of this node and its cluster, and what needs attention.",
+        discussion: """
+            It changes nothing, and also works while the API is down or Martlet is stopped: it then lists the pods \
+            that the runtime knows. The exit status is 0 if all is well, 2 if something needs attention, and 1 if \
+            there is no cluster here.
+            """
+    )
+
+    @Option(name: .shortAndLong, help: "The output format.") var output = DiagnosticOutput.text
+    @OptionGroup var cluster: ClusterLocation
+    @OptionGroup var logging: LoggingFlags
+
+    func run() async throws {
+        let options = try InstalledNode.options(in: self.cluster.dataDir)
+        try await StatusSurvey(options, logger: self.logging.logger()).run(output: self.output)
+    }
+}

@@ -1,0 +1,40 @@
+internal import Linux
+package import Wire
+
+/// The pods and containers of a runtime that does not answer, read from its records. Nothing is written.
+package struct RuntimeInventory: Sendable {
+    /// The sandboxes. Those from before a reboot are not ready.
+    package var sandboxes: [CRI.PodSandbox] = []
+    /// The containers. Those whose processes have ended since the runtime last ran count as exited.
+    package var containers: [CRI.Container] = []
+
+    /// Takes the answers of a runtime that runs.
+    package init(sandboxes: [CRI.PodSandbox], containers: [CRI.Container]) {
+        (self.sandboxes, self.containers) = (sandboxes, containers)
+    }
+
+    /// Reads the records, and leaves out those that are damaged.
+    package init(recordsOf configuration: RuntimeConfiguration) {
+        let paths = RuntimePaths(configuration)
+        let cgroups = (try? LinuxSystemCalls().mountTable()).map(CgroupLayout.init)
+        for id in (try? Files.names(in: paths.sandboxRecords)) ?? [] {
+            guard var record = try? JSONFile.read(SandboxRecord.self, at: paths.sandboxRecord(id)) else { continue }
+            if !Files.exists(paths.sandbox(id)) { record.isReady = false }
+            self.sandboxes.append(
+                CRI.PodSandbox { ($0.id, $0.metadata, $0.state) = (id, record.config.metadata, record.state) }
+            )
+        }
+        for id in (try? Files.names(in: paths.containerRecords)) ?? [] {
+            guard let record = try? JSONFile.read(ContainerRecord.self, at: paths.containerRecord(id)) else { continue }
+            let isAlive = (cgroups?.directories(record.cgroup) ?? []).contains {
+                Files.line("\($0)/cgroup.procs")?.isEmpty == false
+            }
+            self.containers.append(
+                CRI.Container {
+                    ($0.id, $0.podSandboxId, $0.metadata) = (id, record.sandboxID, record.config.metadata)
+                    $0.state = isAlive && record.state == .running ? .containerRunning : .containerExited
+                }
+            )
+        }
+    }
+}

@@ -1,0 +1,92 @@
+import Core
+import Testing
+
+@testable import Cluster
+
+/// The judgements of `martlet status`, `check` and `support-bundle`, for faults that no namespace can have.
+struct FindingTests {
+    private static let (now, day) = (Int64(1_800_000_000), Int64(86_400))
+
+    private func findings(_ change: (inout NodeStatus) -> Void) -> [String] {
+        var status = NodeStatus(name: "one", role: "single", address: "192.0.2.1", time: Self.now)
+        (status.process, status.startedAt, status.host.uplink) = (7, Self.now - Self.day, "eth0")
+        change(&status)
+        return status.findings.map(\.what)
+    }
+
+    @Test func faultsOfTheHostAreNamed() {
+        #expect(self.findings { _ in } == [])
+        #expect(
+            self.findings { ($0.host.trackedConnections, $0.host.trackedConnectionsMax) = (950, 1000) }
+                == ["the conntrack table has 950 of 1000 entries"]
+        )
+        #expect(
+            self.findings { $0.host.missingCgroupControllers = ["memory"] }
+                == ["the kernel's memory cgroup is off, so containers have no such limits"]
+        )
+        #expect(
+            self.findings { ($0.host.podMTU, $0.host.podMTUMax) = (1450, 1350) }
+                == ["pods have an MTU of 1450, but eth0 carries only 1350 for them"]
+        )
+        #expect(self.findings { $0.host.disks = [.init(path: "/", freeBytes: 11 << 30, capacityBytes: 1 << 40)] } == [])
+    }
+
+    @Test func aWrongClockIsNamed() {
+        #expect(
+            self.findings { $0.clockSkewSeconds = -7200 } == ["this machine's clock is 2h behind the control plane's"]
+        )
+        #expect(
+            self.findings { $0.certificates = [.init(name: "ca", notBefore: Self.now + Self.day, notAfter: .max)] }
+                == ["this machine's clock is 1d behind the certificate ca"]
+        )
+        #expect(self.findings { $0.nodes = [.init(name: "two", isReady: true, renewedAt: .min)] }.count == 1)
+    }
+
+    @Test func onlyLateCertificatesAndBackupsNeedAttention() {
+        func certificate(daysLeft: Int64) -> [String] {
+            let end = Self.now + daysLeft * Self.day
+            return self.findings {
+                $0.certificates = [.init(name: "a", notBefore: end - 365 * Self.day, notAfter: end)]
+            }
+        }
+        #expect(certificate(daysLeft: 40) == [])
+        #expect(certificate(daysLeft: 3) == ["the certificate a expires in 3d"])
+        func backup(hoursAgo: Int64) -> [String] {
+            self.findings {
+                ($0.backupIntervalSeconds, $0.lastBackup) = (
+                    Self.day, .init(time: Self.now - hoursAgo * 3600, path: "/b")
+                )
+            }
+        }
+        #expect(backup(hoursAgo: 24) == [])
+        #expect(backup(hoursAgo: 26) == ["the scheduled backup is 2h overdue"])
+    }
+
+    @Test(arguments: [
+        ("proxy=http://ada:p@ss@proxy:3128 failed", "proxy=http://[redacted]@proxy:3128 failed"),
+        ("HTTPS_PROXY=ada:pass@proxy", "[redacted]@proxy"),
+        ("GET https://cdn/blob?signature=1 failed", "GET https://cdn/blob?[redacted] failed"),
+        ("join --token abcdef.0123456789abcdef now", "join --token [redacted] now"),
+        ("saw (abcdef.0123456789abcdef)", "saw (abcdef.[redacted])"),
+        ("Authorization: Bearer abc def", "Authorization: Bearer [redacted] def"),
+        (#"{"password": "two words", "user": "ada"}"#, #"{"password": "[redacted]", "user": "ada"}"#),
+        (#"token="a b" Secret=c d"#, #"token="[redacted]" Secret=[redacted] d"#),
+        (
+            "a\n-----BEGIN EC PRIVATE KEY-----\nAAAA\n-----END EC PRIVATE KEY-----\nb",
+            "a\n[redacted]\n[redacted]\n[redacted]\nb"
+        ),
+        ("pull host:5000/app@sha256:12 to 10.0.0.1", "pull host:5000/app@sha256:12 to 10.0.0.1"),
+    ])
+    func credentialsAreRemoved(text: String, expected: String) {
+        #expect(Redaction.text(text) == expected)
+    }
+
+    @Test func defaultGatewaysAreRead() {
+        let four =
+            "Iface Destination Gateway Flags RefCnt Use Metric Mask\neth0\t00000000\t010200C0\t0003\t0\t0\t0\t00000000"
+        let zeros = String(repeating: "0", count: 32)
+        let six = ["fe80", "fd00"].map { "\(zeros) 00 \(zeros) 00 \($0)\(zeros.prefix(27))1 0 0 0 3 eth0" }
+        let gateways = Surroundings.gateways(ipv4: four, ipv6: six.joined(separator: "\n"))
+        #expect(gateways.map(\.description) == ["192.0.2.1", "fd00::1"])
+    }
+}
