@@ -34,6 +34,7 @@ final class BusMessage {
         case .string(let text): try text.withCString { try basic($0) }
         case .array(let element, let values): try container("a", of: element, values)
         case .structure(let fields): try container("r", of: fields.map(\.signature).joined(), fields)
+        case .entry(let key, let value): try container("e", of: "s" + value.signature, [.string(key), value])
         case .variant(let value): try container("v", of: value.signature, [value])
         }
     }

@@ -8,6 +8,8 @@ package enum BusValue: Hashable, Sendable {
     /// An array, with the signature of its elements, which an empty one needs too.
     case array(of: String, [BusValue])
     case structure([BusValue])
+    /// An element of a dictionary whose keys are strings.
+    indirect case entry(String, BusValue)
     indirect case variant(BusValue)
 
     /// Returns an array of strings.
@@ -23,6 +25,7 @@ package enum BusValue: Hashable, Sendable {
         case .string: "s"
         case .array(let element, _): "a" + element
         case .structure(let fields): "(" + fields.map(\.signature).joined() + ")"
+        case .entry(_, let value): "{s\(value.signature)}"
         case .variant: "v"
         }
     }

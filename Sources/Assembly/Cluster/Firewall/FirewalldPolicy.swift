@@ -1,6 +1,7 @@
 internal import Core
 internal import Linux
 internal import Proxy
+internal import Systemd
 
 /// The cluster's policy in firewalld's permanent configuration. With it, the pods' traffic passes from the moment that
 /// firewalld has loaded its rules, even while Martlet is down.
@@ -49,6 +50,6 @@ struct FirewalldPolicy {
     func remove(from survey: FirewallSurvey) async throws {
         if Files.exists(self.path) { try Files.remove(self.path) }
         guard survey.hasChain(containing: "_" + self.name) else { return }
-        try await Program("firewall-cmd")?.run(["--policy", self.name, "--remove-ingress-zone", "ANY"])
+        try await FirewalldClient.deactivate(policy: self.name)
     }
 }

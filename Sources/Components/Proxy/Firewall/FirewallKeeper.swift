@@ -21,6 +21,8 @@ package struct FirewallKeeper {
     private var nftables: (generation: UInt32, tables: [FilterTable])?
     /// The state that the last pass has left or failed on, and the number of passes since.
     private var settled: (survey: FirewallSurvey, traffic: FirewallTraffic?, age: Int)?
+    /// The error of the last pass that did any work.
+    private var failure: (any Error)?
     private var uplinks: Set<String> = []
     private var reported: [String] = []
     private var served: Set<String> = []
@@ -60,9 +62,19 @@ package struct FirewallKeeper {
         traffic?.uplinks.formUnion(self.uplinks)
         self.settled?.age += 1
         if !isDue, traffic == self.settled?.traffic {
-            guard traffic != nil, self.kernel.isKnown, try self.kernel.look() != .whole else { return }
+            if let failure = self.failure { throw failure }
+            guard traffic != nil, try self.kernel.look() != .whole else { return }
         }
-        self.settled = (survey, traffic, 0)
+        (self.settled, self.failure) = ((survey, traffic, 0), nil)
+        do {
+            try await self.write(traffic, into: survey)
+        } catch {
+            self.failure = error
+            throw error
+        }
+    }
+
+    private mutating func write(_ traffic: FirewallTraffic?, into survey: FirewallSurvey) async throws {
         if let traffic {
             self.report(survey.names + survey.tables.filter(\.isOwned).map(\.title), of: survey)
             _ = try self.kernel.look()

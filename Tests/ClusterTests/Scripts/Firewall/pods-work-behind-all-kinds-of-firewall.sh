@@ -41,7 +41,7 @@ echo "== closed"
 for url in 192.0.2.1:{6443,10250,8000} "$(field pod/web .status.podIP):8080" "$(field service/web .spec.clusterIP)"; do
     out curl -s -m 1 -o /dev/null -w '%{time_connect}\n' "$url" &
 done | uniq -c | xargs
-for url in 192.0.2.1:8000 172.17.0.2; do k exec web -- timeout 1 wget -qO- $url & done | grep -cx out
+for url in 192.0.2.1:8000 172.17.0.2; do k exec web -- /bin/busybox timeout 1 wget -qO- $url & done | grep -cx out
 echo "== places"
 iptables-legacy -S FORWARD | grep -oE '(-j|-P) .*'; nft list chain inet filter rest | grep -oE 'drop|accept|reject'
 echo "== reloaded"
@@ -50,6 +50,8 @@ answer from_outside 192.0.2.1:$port; answer from_outside "[2001:db8::1]:$port"
 echo "== denied"
 iptables-nft -A INPUT -s 192.0.2.2 -j DROP; until_true eval 'iptables-nft -S INPUT | tail -n 1 | grep cluster'
 from_outside 192.0.2.1; echo $?; iptables-nft -D INPUT -s 192.0.2.2 -j DROP
+policy deny 'podSelector: {}, policyTypes: [Ingress]'; blocked deploy/hello "$(address web):8080"
+k delete networkpolicy deny >/dev/null
 echo "== Docker"
 iptables-nft -N DOCKER; until_true eval 'iptables-nft -S FORWARD | grep cluster'; iptables-nft -S FORWARD | head -n 1
 answer from_outside 192.0.2.1:$port

@@ -8,7 +8,8 @@ struct FirewallTests {
 
     @Test(.isolatedMachine) func podsWorkBehindAllKindsOfFirewall() throws {
         let output = try IsolatedMachine.run(
-            Self.functions + ShellScript.text("Firewall/pods-work-behind-all-kinds-of-firewall")
+            Self.functions + ShellScript.text("NetworkPolicy/functions")
+                + ShellScript.text("Firewall/pods-work-behind-all-kinds-of-firewall")
         )
         let expected = [
             "pods": "web\nweb\nweb\nout\nout\n1",
@@ -16,7 +17,7 @@ struct FirewallTests {
             "closed": "5 0.000000\n0",
             "places": "-P FORWARD ACCEPT\n-j DROP\n-j ACCEPT\n-j refuse\ndrop\naccept\nreject\ndrop",
             "reloaded": "web\nweb",
-            "denied": "28",
+            "denied": "28\nblocked",
             "Docker": "-P FORWARD DROP\nweb",
             "log": "added the rule\nfound a firewall\niptables-legacy -I INPUT -p tcp --dport 6443\nrestored the rule",
             "reset": "1",
@@ -30,7 +31,7 @@ struct FirewallTests {
         )
         let expected = [
             "named": "iptables-nft -I INPUT -p tcp --dport 6443 -j ACCEPT\nufw allow 6443/tcp",
-            "joined": "Hel\nok",
+            "joined": "hel\nok",
             "stranger": "0.000000",
             "switched off": "0\n0",
         ]
