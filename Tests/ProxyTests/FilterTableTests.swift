@@ -35,7 +35,9 @@ struct FilterTableTests {
     private func theRuleFollowsTheUsersRulesAndPrecedesTheLoggingOfUFW(rejection: [Rule]) {
         let chains = [
             "INPUT": ["ufw-user-input", "logging", "reject", "track"].map { Self.jump($0) },
-            "ufw-user-input": [Self.ban, Self.ssh], "logging": [Rule(effect: .log, scope: .broad)],
+            "ufw-user-input": [Self.jump("not-local"), Self.ban, Self.ssh],
+            "not-local": [Rule(effect: .return, scope: .narrow), Self.reject],
+            "logging": [Rule(effect: .log, scope: .broad)],
             "reject": rejection, "track": [],
         ]
         let table = Self.table(chains, drops: true)
@@ -60,10 +62,10 @@ struct FilterTableTests {
         let chains = [
             "INPUT": [Self.jump("IN_ZONES"), Self.reject],
             "IN_ZONES": [Self.jump("IN_drop", .narrow), Self.jump("IN_home", .narrow), Self.jump("IN_public")],
-            "IN_drop": zone, "IN_home": zone, "IN_public": zone,
+            "IN_drop": zone, "IN_home": zone, "IN_public": [Self.reject],
         ]
         var table = Self.table(chains, name: "firewalld")
-        #expect(Self.edits(table) == [.insert(chain: "IN_home", index: 1), .insert(chain: "IN_public", index: 1)])
+        #expect(Self.edits(table) == [.insert(chain: "IN_home", index: 1), .insert(chain: "IN_public", index: 0)])
         table.isOwned = true
         #expect(FirewallSurvey(tables: [table]).gaps(cluster: "martlet").first?.contains("NftablesTableOwner") == true)
     }

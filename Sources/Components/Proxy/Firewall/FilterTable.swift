@@ -119,12 +119,16 @@ struct FilterTable: Hashable, Sendable {
             case (.accept, .all): return end(at: index, refuses: false)
             case (.return, .all): return end(at: index, refuses: dropsAtEnd)
             case (.deny, .broad), (.log, .all), (.log, .broad): last = last ?? index
+            // A chain that lets some packets go on is a test that they must pass, such as that for a local address.
+            case (.return, _) where depth > 0: return (places, false)
             case (.deny, .narrow), (.return, _): (first, last) = (index + 1, nil)
             case (.jump(let target, let returns), let scope):
-                let isGeneral = scope != .narrow && self.isGeneral(target, depth: depth + 1)
-                if scope == .all || self.isZone(target, in: chain) {
+                // firewalld addresses the rules that choose a zone or a policy by their indices: none may be added there.
+                let leadsToZone = self.isFirewalld && (chain.hasSuffix("_ZONES") || target.hasSuffix("_ZONES"))
+                let isGeneral = scope != .narrow && !leadsToZone && self.isGeneral(target, depth: depth + 1)
+                // Administrators put into these two zones whom they want to ban.
+                if scope == .all || leadsToZone && !target.hasSuffix("_drop") && !target.hasSuffix("_block") {
                     let inner = self.walk(target, dropsAtEnd: false, depth: depth + 1)
-                    // firewalld addresses the rules of this chain by their indices.
                     let isEntered = !isGeneral && !(self.isFirewalld && target.hasSuffix("_POLICIES"))
                     if isEntered { places += inner.places }
                     if scope == .all, inner.refuses {
@@ -147,10 +151,5 @@ struct FilterTable: Hashable, Sendable {
             guard case .jump(let target, _) = rule.effect else { return true }
             return self.isGeneral(target, depth: depth + 1)
         }
-    }
-
-    /// True for the chain of a firewalld zone, except the two into which administrators put whom they want to ban.
-    private func isZone(_ target: String, in chain: String) -> Bool {
-        self.isFirewalld && chain.hasSuffix("_ZONES") && !target.hasSuffix("_drop") && !target.hasSuffix("_block")
     }
 }
