@@ -13,16 +13,18 @@ struct HTTPProxyTests {
         expect("exempt", has: "lookup registry.test")
         expect("by address", has: "198.51.100.1:5443/app:1 sha256:")
         expect("wrong name", has: "the certificate of other.test:5443 is not trusted")
-        expect("TLS to the proxy", has: "registry.test:5443/app:1 sha256:")
+        expect("TLS to the proxy", has: "/app:1 sha256:")
         expect("start", has: "Proxy for HTTPS: http://127.0.0.1:3128, except for the cluster itself (HTTPS_PROXY in")
         expect("pod", has: "condition met")
-        expect("plain", has: "registry.test:5000/app:1 sha256:")
+        expect("plain", has: "/app:1 sha256:")
         expect("login", has: "https://login.test:8443#ada")
         expect("webhook", has: "denied the request: not today")
         expect("own address", has: "denied the request: not today")
         expect("mctl", has: "kube-system")
         for request in [
-            "CONNECT registry.test:5443", "GET http://registry.test:5000/v2/app/manifests/1", "CONNECT login.test:8443",
+            "CONNECT registry.test:5443", "GET http://front.test:8080/v2/app/manifests/1",
+            "GET http://token.test:8080/token", "GET http://other.test:5000/v2/app/manifests/1",
+            "CONNECT login.test:8443",
             "CONNECT keys.test:8443", "CONNECT hook.test:8443", "CONNECT api.test:6443",
         ] { expect("requests", has: request) }
         #expect(output["requests"]?.contains("192.0.2.1") == false)

@@ -3,7 +3,7 @@ cd $D || exit
 ip addr add 198.51.100.1/32 dev lo
 openssl req -x509 -newkey rsa:2048 -nodes -keyout key.pem -out ca.pem -subj /CN=outside 2>/dev/null -addext \
     "subjectAltName=$(printf 'DNS:%s.test,' registry login keys hook)IP:198.51.100.1,IP:192.0.2.1,IP:127.0.0.1"
-echo "198.51.100.1 registry.test other.test login.test keys.test hook.test api.test" >hosts
+echo "198.51.100.1 registry.test other.test login.test keys.test hook.test api.test front.test token.test" >hosts
 printf '%s\n' 'Port 3128' 'Listen 127.0.0.1' 'BasicAuth ada sesame' 'LogLevel Connect' \
     "LogFile \"$D/proxy.log\"" >proxy.conf
 unshare -m sh -c 'mount --bind hosts /etc/hosts && exec tinyproxy -d -c proxy.conf' >/dev/null 2>&1 &
@@ -21,13 +21,13 @@ until_true skopeo copy --dest-tls-verify=false tarball:image.tar docker://127.0.
 for host in registry.test other.test 198.51.100.1; do
     mkdir -p certs.d/$host:5443 && cp ca.pem certs.d/$host:5443/ca.crt
 done
-mkdir certs.d/registry.test:5000 && echo 'server = "http://registry.test:5000"' >certs.d/registry.test:5000/hosts.toml
+mkdir certs.d/front.test && echo 'server = "http://front.test:8080"' >certs.d/front.test/hosts.toml
 
-# An identity provider and a webhook.
+# An identity provider, a webhook, and a registry that wants a token and then redirects.
 encode() { basenc --base64url -w0 | tr -d =; }
 modulus=$(openssl rsa -in key.pem -noout -modulus | cut -d= -f2 | basenc -d --base16 | encode)
 MODULUS=$modulus python3 - >/dev/null 2>&1 <<'END' &
-import http.server, json, os, ssl
+import http.server, json, os, ssl, threading
 class Handler(http.server.BaseHTTPRequestHandler):
     def answer(self, value):
         body = json.dumps(value).encode()
@@ -44,6 +44,15 @@ class Handler(http.server.BaseHTTPRequestHandler):
         review = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
         review["response"] = {"uid": review.pop("request")["uid"], "allowed": False, "status": {"message": "not today"}}
         self.answer(review)
+class Front(Handler):
+    def do_GET(self):
+        if self.path.startswith("/token"):
+            return self.answer({"token": "t"})
+        self.send_response(307 if self.headers["Authorization"] == "Bearer t" else 401)
+        self.send_header("WWW-Authenticate", 'Bearer realm="http://token.test:8080/token"')
+        self.send_header("Location", "http://other.test:5000" + self.path)
+        self.end_headers()
+threading.Thread(target=http.server.ThreadingHTTPServer(("", 8080), Front).serve_forever).start()
 server, tls = http.server.ThreadingHTTPServer(("", 8443), Handler), ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
 tls.load_cert_chain("both.pem")
 server.socket = tls.wrap_socket(server.socket, server_side=True)
@@ -77,7 +86,7 @@ echo "== pod"
 until_true k run app --image registry.test:5443/app:1 --command /bin/busybox sleep 1000
 k wait --for condition=Ready --timeout 100s pod/app
 k delete pod app --force >/dev/null
-echo "== plain"; pull registry.test:5000 $D/data
+echo "== plain"; pull front.test $D/data
 
 echo "== login"
 token=$(printf '{"alg":"RS256","kid":"1"}' | encode).$(printf \

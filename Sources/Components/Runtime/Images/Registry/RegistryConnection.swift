@@ -72,7 +72,8 @@ final class RegistryConnection: Sendable {
     {
         let url = self.host.url("\(self.reference.repository)/\(path)", of: self.reference.registry)
         var headers: HTTPHeaders = ["user-agent": "martlet"]
-        for type in accept { headers.append("accept", type) }
+        // Some proxies forward only one of several fields with the same name.
+        headers.append("accept", accept.joined(separator: ", "))
         if let range { headers.append("range", range) }
         var response = try await self.follow(url, plain: headers, timeout: timeout)
         if response.status == 401 {
