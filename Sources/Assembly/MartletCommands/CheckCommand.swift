@@ -14,12 +14,17 @@ struct CheckCommand: AsyncParsableCommand {
     )
 
     @Option(name: .shortAndLong, help: "The output format.") var output = DiagnosticOutput.text
-    @OptionGroup(visibility: .hidden) var node: NodeFlags
+    @Argument(parsing: .allUnrecognized, help: "Settings as for `martlet up`, such as --data-dir.")
+    var settings: [String] = []
     @OptionGroup var logging: LoggingFlags
 
     func run() async throws {
+        if let word = try CommandLineSettings(self.settings).others.first(where: { $0 != "--network-encryption" }) {
+            if ["-h", "--help"].contains(word) { throw CleanExit.helpRequest(self) }
+            throw ValidationError("\(word) is not a setting of `martlet up`, or lacks its value")
+        }
         try HostRequirements.check()
-        let configuration = try ClusterConfiguration(arguments: Array(CommandLine.arguments.dropFirst(2)))
+        let configuration = try ClusterConfiguration(arguments: self.settings)
         try await ClusterCheck(configuration, logger: self.logging.logger()).run(output: self.output)
     }
 }

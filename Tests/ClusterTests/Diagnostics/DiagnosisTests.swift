@@ -64,7 +64,8 @@ struct DiagnosisTests {
                 "sound": ["✓ pod to pod across nodes", "✓ egress", "1450 bytes", "status 0"],
                 "worker": ["✓ pod to pod", "✓ Service", "✓ DNS", "✓ egress", "status 0"],
                 "blocked port": ["cannot reach one on node-2", "VXLAN's UDP port 8472", "status 2"],
-                "small MTU": ["vanish on the way to node-2, while those of 1350 pass", "mtu 1400", "status 2"],
+                "narrow tunnel": ["vanish on the way to node-2, while those of 1350 pass", "mtu 1400", "status 2"],
+                "small MTU": ["vanish on the way to node-2, while those of 1400 pass", "mtu 1400", "status 2"],
                 "node off": ["martlet node start node-2", "status 2"],
                 "bundle": ["/nodes/node-1/rules/nftables.txt", "/nodes/node-2/configuration.txt"],
             ]

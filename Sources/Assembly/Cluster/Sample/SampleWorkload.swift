@@ -72,7 +72,7 @@ package struct SampleWorkload {
     }
 
     /// Runs the trials of `martlet check` from inside a replica, because the host reaches pods even where they reach
-    /// nothing. Without a replica on this node, the check makes pods of its own.
+    /// nothing. Without a replica on this node, or beside a NetworkPolicy, the check makes pods of its own.
     private func tryNetwork(_ service: CoreV1.Service, _ client: KubernetesClient) async throws {
         let node = NodeQuestions(options: self.options, logger: self.logger)
         let causes = NetworkCauses(self.options, host: HostFacts(self.options, isRunning: true))
@@ -83,8 +83,11 @@ package struct SampleWorkload {
         )
         .items.filter { $0.status.phase == .running && $0.metadata.deletionTimestamp == nil }
         let own = pods.filter { $0.spec.nodeName == self.options.nodeName }
+        let policies = try await client.list(NetworkingV1.NetworkPolicy.self, namespace: "default").items
         let trials: [Trial]
-        if let name = own.first?.metadata.name, let pod = try await node.network(ofPod: name, namespace: "default") {
+        if policies.isEmpty, let name = own.first?.metadata.name,
+            let pod = try await node.network(ofPod: name, namespace: "default")
+        {
             func addresses(_ pod: CoreV1.Pod) -> [IPAddress] { pod.status.podIPs.compactMap { IPAddress($0.ip) } }
             let network = NetworkTrials(pod: pod, causes: causes, patience: .seconds(15))
             let (neighbours, address) = (own.dropFirst().flatMap(addresses), IPAddress(service.spec.clusterIP))

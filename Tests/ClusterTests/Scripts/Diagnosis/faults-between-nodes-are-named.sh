@@ -4,6 +4,8 @@ say sound check
 echo "== worker"; at node-2 check; echo "status $?"
 nft 'add table bridge fault { chain between { type filter hook forward priority 0; udp dport 8472 drop; }; }'
 say "blocked port" check
+nft 'flush chain bridge fault between; add rule bridge fault between udp dport 8472 meta length > 1420 drop'
+say "narrow tunnel" check
 nft delete table bridge fault
 port=$(ip -o link | grep -o 'mn2[^@:]*' | head -n 1)
 ip link set $port mtu 1400

@@ -65,12 +65,35 @@ package struct ClusterCheck: Sendable {
         let causes = NetworkCauses(self.node.options, host: status.host)
         let surroundings = Task { await Surroundings(causes) }
         var trials = [Trial("status", "machine, components, nodes, certificates", findings: status.attention)]
+        let losses = await self.largePackets(toPeersOf: status, causes: causes)
+        if !losses.isEmpty { trials.append(Trial("MTU between nodes", findings: losses.map(\.finding))) }
         if status.apiFailure == nil, status.nodes.contains(where: { $0.name == status.name && $0.isReady }) {
-            trials += await TrialPods(node: self.node, causes: causes).run { await surroundings.value }
+            trials += await TrialPods(node: self.node, causes: causes, leavingOut: losses.map(\.node)).run {
+                await surroundings.value
+            }
         } else {
             trials.append(Trial("pods", skipped: "they need the API and a node that is ready"))
         }
         return await trials + [surroundings.value.nameServers]
+    }
+
+    /// Returns the other nodes to which this machine's large packets are lost. They are tried without pods, because
+    /// such a node does not get the API server's larger responses either, and so starts none.
+    private func largePackets(toPeersOf status: NodeStatus, causes: NetworkCauses) async -> [(
+        node: String, finding: Finding
+    )] {
+        guard let mtu = status.host.uplinkMTU else { return [] }
+        var peers = status.nodes.filter { $0.name != status.name }.map { (name: $0.name, address: $0.address) }
+        if self.node.options.isWorker, let host = self.node.options.endpoint?.host {
+            peers = [("the control plane", host)]
+        }
+        return await peers.shuffled().prefix(TrialPods.nodesMax).mapAtOnce {
+            name,
+            text -> (node: String, finding: Finding)? in
+            guard let address = IPAddress(text) else { return nil }
+            let result = await NetworkTrials.largePackets(mtu, from: nil, to: (name, address), causes: causes)
+            return result.finding.map { (name, $0) }
+        }.compactMap(\.self)
     }
 
     /// Checks from the first control plane that runs, which reaches all nodes, and adds the status of all machines.

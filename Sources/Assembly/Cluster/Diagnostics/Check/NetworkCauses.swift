@@ -110,7 +110,7 @@ struct NetworkCauses: Sendable {
         // The pods' MTU follows that of the uplink, less the tunnel's headers.
         let size = (largest ?? 1200) + max(0, (self.host.uplinkMTU ?? mtu) - mtu)
         return Finding(
-            "packets of the pods' MTU, \(mtu) bytes, vanish on the way to \(place)"
+            "packets of \(mtu) bytes, the MTU, vanish on the way to \(place)"
                 + (largest.map { ", while those of \($0) pass" } ?? ""),
             cause: "a link on the way has a smaller MTU than this node's, so large transfers hang",
             remedy: "raise that MTU; or on each node `ip link set \(self.host.uplink ?? "LINK") mtu \(size)`, and "

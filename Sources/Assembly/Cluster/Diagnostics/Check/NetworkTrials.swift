@@ -112,15 +112,28 @@ struct NetworkTrials: Sendable {
         let own = self.pod.addresses.first?.description ?? ""
         let link = try? await NetworkProbe.onThread(in: self.pod) { try HostLinks().link(withAddress: own) }
         guard let mtu = link?.mtu else { return Trial("MTU", skipped: "the pod's link was not found") }
-        let results = await places.mapAtOnce { name, address -> (isTried: Bool, finding: Finding?) in
-            guard await self.failure(.echo(), address, patience: .zero) == nil else { return (false, nil) }
-            guard await self.failure(.echo(sizeBytes: min(mtu, 65_000)), address, patience: Self.shortPatience) != nil
-            else { return (true, nil) }
-            let sizes = [8900, 1500, 1450, 1400, 1350, 1300, 1280, 1230, 1200].filter { $0 < mtu }
-            let failures = await sizes.mapAtOnce { await self.failure(.echo(sizeBytes: $0), address, patience: .zero) }
-            return (true, self.causes.mtu(mtu, to: name, largest: zip(sizes, failures).first { $1 == nil }?.0))
+        let results = await places.mapAtOnce {
+            await Self.largePackets(mtu, from: self.pod, to: $0, causes: self.causes)
         }
         guard results.contains(where: \.isTried) else { return Trial("MTU", skipped: "nothing answers small packets") }
         return Trial("MTU", "\(mtu) bytes", findings: results.compactMap(\.finding))
+    }
+
+    /// Sends a large packet to a place, if that answers a small one.
+    /// - Parameter pod: the pod to send from; nil for the host.
+    static func largePackets(
+        _ mtu: Int,
+        from pod: PodNamespace?,
+        to place: (name: String, address: IPAddress),
+        causes: NetworkCauses
+    ) async -> (isTried: Bool, finding: Finding?) {
+        @Sendable func passes(_ kind: NetworkProbe.Kind, patience: Duration = .zero) async -> Bool {
+            await NetworkProbe(kind, place.address).failure(from: pod, patience: patience) == nil
+        }
+        guard await passes(.echo()) else { return (false, nil) }
+        if await passes(.echo(sizeBytes: min(mtu, 65_000)), patience: Self.shortPatience) { return (true, nil) }
+        let sizes = [8900, 1500, 1450, 1400, 1350, 1300, 1280, 1230, 1200].filter { $0 < mtu }
+        let results = await sizes.mapAtOnce { await passes(.echo(sizeBytes: $0)) }
+        return (true, causes.mtu(mtu, to: place.name, largest: zip(sizes, results).first { $1 }?.0))
     }
 }

@@ -12,16 +12,20 @@ internal import Wire
 struct TrialPods: Sendable {
     private static let startTime = Duration.seconds(40)
     /// The number of other nodes that get a pod. In a larger cluster they are drawn by lot.
-    private static let nodesMax = 32
+    static let nodesMax = 32
     private static let clock = SystemWallClock()
 
     let node: NodeQuestions
     let causes: NetworkCauses
+    /// The nodes that get no pod.
+    private let excluded: [String]
     private let name = "\(TrialObjects.mark)-\(String(UInt32.random(in: 1 << 28...UInt32.max), radix: 16))"
 
     private var options: ClusterOptions { self.node.options }
 
-    init(node: NodeQuestions, causes: NetworkCauses) { (self.node, self.causes) = (node, causes) }
+    init(node: NodeQuestions, causes: NetworkCauses, leavingOut excluded: [String] = []) {
+        (self.node, self.causes, self.excluded) = (node, causes, excluded)
+    }
 
     /// - Parameter surroundings: the host's answers, which are awaited only when they are needed.
     func run(surroundings: @escaping @Sendable () async -> Surroundings) async -> [Trial] {
@@ -92,7 +96,7 @@ struct TrialPods: Sendable {
         let service = try await client.create(TrialObjects.service(of: "server", in: self.name))
         for name in ["server", "client"] { try await client.create(TrialObjects.pod(name, in: self.name, on: own)) }
         let others = try await client.list(CoreV1.Node.self).items.filter {
-            $0.metadata.name != own && $0.readyCondition?.status == .true
+            !([own] + self.excluded).contains($0.metadata.name) && $0.readyCondition?.status == .true
         }
         async let volume = self.volume(client)
         async let started = others.shuffled().prefix(Self.nodesMax).sorted { $0.metadata.name < $1.metadata.name }

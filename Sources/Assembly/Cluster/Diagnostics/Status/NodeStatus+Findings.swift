@@ -22,7 +22,11 @@ extension NodeStatus {
         }
         var findings = self.components.compactMap { component in
             component.failure.map {
-                Finding("\(component.name) is unhealthy", cause: $0, remedy: "see `martlet logs`; it is restarted")
+                Finding(
+                    "\(component.name) is unhealthy",
+                    cause: $0,
+                    remedy: "see `martlet logs`; Martlet keeps restarting it"
+                )
             }
         }
         if self.host.uplink == nil {

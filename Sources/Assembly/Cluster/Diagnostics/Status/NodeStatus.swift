@@ -22,6 +22,7 @@ struct NodeStatus: Codable, Sendable {
     struct Node: Codable, Sendable {
         var name: String
         var isReady: Bool
+        var address = ""
         var version = ""
         /// The message of its Ready condition.
         var message = ""

@@ -148,6 +148,7 @@ package struct StatusSurvey: Sendable {
             NodeStatus.Node(
                 name: node.metadata.name,
                 isReady: node.readyCondition?.status == .true,
+                address: node.status.addresses.first { $0.type == .internalIP }?.address ?? "",
                 version: node.status.nodeInfo.kubeletVersion,
                 message: node.readyCondition?.message ?? "",
                 pressures: node.status.conditions.filter { $0.status == .true }.map(\.type.rawValue).filter {
