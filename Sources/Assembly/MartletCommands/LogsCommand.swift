@@ -13,10 +13,10 @@ struct LogsCommand: AsyncParsableCommand {
 
             Examples:
 
-              martlet logs -f                          Show the last lines, and then each new one.
-              martlet logs --since 1h kubelet          Show the kubelet's lines of the last hour.
-              martlet logs --set-level debug kubelet   Let the kubelet say more.
-              martlet logs --set-level notice          Go back to the default level.
+              martlet logs -f                         Follow the log.
+              martlet logs --since 1h kubelet         Show the kubelet's last hour.
+              martlet logs --set-level debug kubelet  Let the kubelet say more.
+              martlet logs --set-level notice         Go back to the default level.
             """
     )
 

@@ -122,8 +122,13 @@ package struct NodeLog: Sendable {
     private func journalLines(_ query: LogQuery) async throws -> (bytes: [UInt8], cursor: String?) {
         guard let (program, arguments) = self.journal else { return ([], nil) }
         let count = query.component == nil ? query.lines : LogQuery.linesMax
-        let text = try await program.output(arguments + ["--show-cursor", "--lines", "\(count)"], bytesMax: 256 << 20)
-        let bytes = Array(text.utf8)
+        let all = arguments + ["--show-cursor", "--lines", "\(count)"]
+        let outcome = try await program.outcome(all, outputBytesMax: 256 << 20)
+        // It fails without a message if the unit has no lines.
+        guard outcome.status == 0 || outcome.errors.isEmpty else {
+            throw BootstrapError(.process, "journalctl: \(String(decoding: outcome.errors.dropLast(), as: UTF8.self))")
+        }
+        let bytes = outcome.output
         let start = bytes.dropLast().lastIndex(of: UInt8(ascii: "\n")).map { $0 + 1 } ?? 0
         let last = String(decoding: bytes[start...].dropLast(), as: UTF8.self)
         guard last.hasPrefix(Self.cursorMark) else { return (bytes, nil) }

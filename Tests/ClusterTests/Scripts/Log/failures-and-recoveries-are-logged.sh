@@ -44,5 +44,5 @@ echo "== stopped"
 $M stop --data-dir $D/data > /dev/null
 logs --since 1h kubelet | grep -c 'failed to pull image'; logs | grep -E ' (warning|error) ' | grep -vc ' kubelet: '
 echo "== json"
-$M up $F --detach --logging-format json | head -n 100 | grep -o '^Starting a cluster'
+$M up $F --detach --logging-format json | grep -o '^Starting a cluster'
 logs --lines 1 console | jq '.component == "console"'
