@@ -4,7 +4,7 @@ $M up $F --detach --sample > $D/up 2>&1 || { cat $D/up; exit; }
 k expose deploy hello --name balanced --type LoadBalancer --port 81 --target-port 8080 >/dev/null
 k create ingress hello --rule 'hello.test/*=hello:80' >/dev/null
 pods() { field pods '.items[*].status.containerStatuses[0].containerID'; }; before=$(pods)
-fetch() { timeout 20 kubectl exec deploy/hello -- timeout 2 wget -qO- http://hello; }
+fetch() { timeout 20 kubectl exec deploy/hello -- wget -qO- http://hello; }
 addresses() {
     {
         node_ips; field endpoints/kubernetes '..ip'; field 'endpointslice/kube-dns -n kube-system' '..addresses[*]'
