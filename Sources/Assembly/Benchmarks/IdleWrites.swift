@@ -96,8 +96,9 @@ struct IdleWrites {
         try Files.makeDirectories(directory, mode: 0o700)
         try KeyFile.write(kubeconfig, to: directory + "/kubeconfig", mode: 0o600)
         try KeyFile.write("\(token),admin,1,system:masters\n", to: directory + "/tokens", mode: 0o600)
-        let key = directory + "/sa.key"
-        try KeyFile.write(try await ServiceAccountKey().privateKeyPEM, to: key, mode: 0o600)
+        let (key, pair) = (directory + "/sa", try await ServiceAccountKey())
+        try KeyFile.write(pair.privateKeyPEM, to: key + ".key", mode: 0o600)
+        try KeyFile.write(pair.publicKeyPEM, to: key + ".pub", mode: 0o600)
         let store = [
             "--data-dir", directory + "/etcd", "--listen-client-urls", Self.storeURL, "--advertise-client-urls",
             Self.storeURL, "--listen-peer-urls", Self.peerURL,
@@ -105,7 +106,8 @@ struct IdleWrites {
         let server = [
             "--etcd-servers", Self.storeURL, "--bind-address", "127.0.0.1", "--secure-port", Self.port,
             "--advertise-address", "192.0.2.1", "--cert-dir", directory, "--token-auth-file", directory + "/tokens",
-            "--anonymous-auth=false", "--service-account-key-file", key, "--service-account-signing-key-file", key,
+            "--anonymous-auth=false", "--service-account-key-file", key + ".pub", "--service-account-signing-key-file",
+            key + ".key",
             "--service-account-issuer", "https://kubernetes.default.svc",
         ]
         let client = ["--kubeconfig", directory + "/kubeconfig", "--secure-port", "0"]
