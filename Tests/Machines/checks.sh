@@ -243,7 +243,7 @@ uses_the_systemd_driver() {
     local process
     grep -E '^0::/martlet\.slice/.*\.slice/martlet-pod-[0-9a-f]+\.scope/' "/proc/$(server_processes | tail -n 1)/cgroup"
     for process in $(pgrep 'martlet-shim|haproxy|busybox'); do
-        not grep martlet.service "/proc/$process/cgroup"
+        not grep "^0::.*martlet.service" "/proc/$process/cgroup"
         not grep -zE '^(NOTIFY_SOCKET|WATCHDOG_)' "/proc/$process/environ"
     done
 }

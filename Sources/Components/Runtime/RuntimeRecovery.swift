@@ -52,6 +52,7 @@ struct RuntimeRecovery: Sendable {
             await withDiscardingTaskGroup { group in
                 for record in self.records.sandboxes.all where record.isReady {
                     group.addTask { await self.monitor.watchShim(record.id) }
+                    group.addTask { await self.placeShim(of: record) }
                 }
                 for record in self.records.containers.all where record.state != .exited {
                     group.addTask { await self.takeUp(record) }
@@ -64,6 +65,15 @@ struct RuntimeRecovery: Sendable {
             group.addTask { try? await self.context.clock.sleep(for: Self.recoveryTimeout) }
             await group.next()
             group.cancelAll()
+        }
+    }
+
+    /// Moves a shim that an earlier version has left in the service's cgroup.
+    private func placeShim(of record: SandboxRecord) async {
+        do {
+            try await self.sandboxes.placeShim(of: record)
+        } catch {
+            self.context.logger.failed(to: "move shim to its scope", record.id, cause: error, patience: .zero)
         }
     }
 

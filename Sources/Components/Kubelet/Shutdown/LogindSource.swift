@@ -2,6 +2,7 @@ internal import Core
 internal import Glibc
 internal import Linux
 internal import Logging
+internal import Logs
 internal import Systemd
 
 /// Shutdown signals from systemd-logind, which waits for as long as the kubelet holds an inhibitor lock.
@@ -31,6 +32,7 @@ struct LogindSource: ShutdownSource {
                 why: "Kubelet needs time to handle node shutdown"
             )
             try await self.extendDelay()
+            self.logger.succeeded(to: "hold shutdown inhibitor lock")
         }
         try await watching
     }

@@ -13,7 +13,7 @@ final class ShutdownBoard: Sendable {
         set { self.holds.store(newValue, ordering: .sequentiallyConsistent) }
     }
 
-    /// True if the Node is reported as not ready. That takes all its pods out of their Services.
+    /// True if the Node is reported as not ready. Kubernetes' controllers then mark all its pods so.
     var isShuttingDown: Bool {
         get { self.announces.load(ordering: .sequentiallyConsistent) }
         set { self.announces.store(newValue, ordering: .sequentiallyConsistent) }

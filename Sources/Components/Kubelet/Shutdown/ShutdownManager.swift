@@ -2,6 +2,7 @@ internal import Core
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Logging
+internal import Logs
 internal import Systemd
 
 /// Stops the node's pods in good order when the machine shuts down.
@@ -30,13 +31,11 @@ struct ShutdownManager: Sendable {
                 try await self.source.follow { await self.handle($0) }
             } catch {
                 guard !Task.isCancelled else { return }
-                // The bus itself stops during a shutdown.
-                let isExpected = (error as? BusError)?.isAbsence == true || self.shutdown.holdsNewPods
-                self.context.logger.log(
-                    level: isExpected ? .debug : .warning,
-                    "failed to hold shutdown inhibitor lock",
-                    metadata: [LogKey.error: "\(error)"]
-                )
+                if (error as? BusError)?.isAbsence == true {
+                    self.context.logger.debug("no logind to delay a shutdown", metadata: [LogKey.error: "\(error)"])
+                } else {
+                    self.context.logger.failed(to: "hold shutdown inhibitor lock", cause: error)
+                }
             }
             if self.clock.steady() - start > pause { pause = Self.pause.first }
             try? await self.clock.sleep(for: pause)

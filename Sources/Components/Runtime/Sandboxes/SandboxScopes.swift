@@ -29,7 +29,9 @@ struct SandboxScopes: Sendable {
     private static func shimUnit(_ id: String) -> String { "martlet-shim-\(id).scope" }
 
     /// Moves a shim out of the cgroup of the runtime's service, which it outlives. The scope ends with the shim.
+    /// Does nothing if the shim is in its scope, or is gone.
     func adopt(shim pid: Int32, of sandbox: SandboxRecord) async throws {
+        guard Files.line("/proc/\(pid)/cgroup")?.contains(Self.shimUnit(sandbox.id)) == false else { return }
         var properties = Self.properties(pid: pid, "Shim of pod \(Self.name(sandbox))")
         // When systemd stops it, the containers have ended and nobody is left to ask it for anything.
         properties["KillSignal"] = .int32(Signal.kill)
