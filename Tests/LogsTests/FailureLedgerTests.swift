@@ -37,6 +37,8 @@ struct FailureLedgerTests {
         var ledger = FailureLedger()
         let reports = (0..<50).compactMap { ledger.fail("a", cause: "port \($0)", patience: .zero, now: Self.at($0)) }
         #expect(reports.count == 1)
+        #expect(ledger.fail("a", cause: "not found", patience: .zero, now: Self.at(50))?.isFirst == false)
+        #expect(ledger.fail("a", cause: "port 1", patience: .zero, now: Self.at(51)) == nil)
     }
 
     @Test func manyCausesAreLimitedAndGetTheirTurn() {

@@ -26,7 +26,7 @@ package struct MartletCommand: AsyncParsableCommand {
             ),
             CommandGroup(
                 name: "Troubleshooting",
-                subcommands: [StatusCommand.self, CheckCommand.self, LogsCommand.self, SupportBundleCommand.self]
+                subcommands: [StatusCommand.self, CheckCommand.self, NodeLogsCommand.self, SupportBundleCommand.self]
             ),
             CommandGroup(
                 name: "Multi-node",

@@ -31,6 +31,8 @@ struct FailureLedger: Sendable {
         var failures = 0
         var reportedAt: Instant?
         var interval = Duration.seconds(60)
+        /// The causes that have had a line, without their digits, hexadecimal or not.
+        var wordings: [[UInt8]] = []
     }
 
     static let objectsMax = 1000
@@ -39,6 +41,8 @@ struct FailureLedger: Sendable {
     /// An object that has not failed for this long is forgotten. No component waits so long before it tries again.
     private static let memory = Duration.seconds(20 * 60)
     private static let causeLengthMax = 512
+    /// The number of different causes of one incident that get a line without waiting for its next summary.
+    private static let wordingsMax = 4
 
     private var failing = TextMap<Failing>()
     private var incidents = TextMap<Incident>()
@@ -62,11 +66,15 @@ struct FailureLedger: Sendable {
         if entry.incident == nil { incident.objects += 1 }
         incident.failures += entry.incident == nil ? entry.failures : 1
         entry.incident = key
-        guard incident.reportedAt.map({ now - $0 >= incident.interval }) ?? true,
+        let wording = cause.utf8.prefix(Self.causeLengthMax).filter { $0 > UInt8(ascii: "f") }
+        let isNew = incident.wordings.count < Self.wordingsMax && !incident.wordings.contains(wording)
+        let isDue = incident.reportedAt.map { now - $0 >= incident.interval } ?? true
+        guard isNew || isDue,
             let suppressed = self.allowance.take(now: now)
         else { return nil }
         let isFirst = incident.reportedAt == nil
-        if !isFirst { incident.interval = min(incident.interval * 2, Self.intervalMax) }
+        if isNew { incident.wordings.append(wording) }
+        if isDue, !isFirst { incident.interval = min(incident.interval * 2, Self.intervalMax) }
         incident.reportedAt = now
         return Report(
             isFirst: isFirst,

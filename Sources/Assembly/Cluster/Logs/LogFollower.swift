@@ -50,7 +50,7 @@ struct LogFollower {
     }
 
     /// The entries that were completed since the last call.
-    mutating func newEntries() -> [LogEntry] {
-        self.newBytes().split(separator: UInt8(ascii: "\n")).map { LogEntry(String(decoding: $0, as: UTF8.self)) }
+    mutating func newEntries() -> [NodeLogLine] {
+        self.newBytes().split(separator: UInt8(ascii: "\n")).map { NodeLogLine(String(decoding: $0, as: UTF8.self)) }
     }
 }

@@ -8,7 +8,8 @@ package struct LogQuery: Sendable {
     package static let components = [
         "apiserver", "backup", "balancer", "certificate-renewal", NodeLog.consoleComponent, "control-plane",
         "controller-manager", "default-objects", "dns", "firewall", "ingress-controller", "ingress-proxy", "kubelet",
-        "leader-election", "load-balancers", "local-volumes", "membership", "network-policy", "node", "pod-router",
+        "leader-election", "load-balancers", "local-volumes", "membership", "network", "network-policy", "node",
+        "pod-router",
         "proxy", "runtime", "scheduler", "shared-keys", "store", "supervisor", "virtual-ip",
     ]
 
@@ -33,7 +34,7 @@ package struct LogQuery: Sendable {
         self.component = component
         guard let since else { return }
         let ago = DurationText.decode(since).flatMap { $0 < 0 ? nil : SystemWallClock().now() - .nanoseconds($0) }
-        guard let time = ago ?? LogEntry.time(since) else {
+        guard let time = ago ?? NodeLogLine.time(since) else {
             throw BootstrapError(
                 .badOption,
                 "--since \(since) is neither a duration such as 10m nor a time such as 2026-01-31T12:00:00Z"
@@ -43,13 +44,13 @@ package struct LogQuery: Sendable {
     }
 
     /// True unless the entry is of another component, or known to be too old.
-    func admits(_ entry: LogEntry) -> Bool {
+    func admits(_ entry: NodeLogLine) -> Bool {
         if let since = self.since, let time = entry.time, time < since { return false }
         return self.component.map { $0 == entry.component } ?? true
     }
 
     /// Returns the last lines of several logs together, in the order of their times.
-    func select(from logs: [[UInt8]]) -> [LogEntry] {
+    func select(from logs: [[UInt8]]) -> [NodeLogLine] {
         let lists = logs.map(self.last(in:)).filter { !$0.isEmpty }
         // The order within one log is right even if the clock was set back.
         guard lists.count > 1 else { return lists.first ?? [] }
@@ -57,15 +58,15 @@ package struct LogQuery: Sendable {
         return lists.joined().sorted { ($0.time ?? epoch) < ($1.time ?? epoch) }.suffix(self.lines)
     }
 
-    private func last(in log: [UInt8]) -> [LogEntry] {
-        var (found, undated) = ([LogEntry](), [LogEntry]())
+    private func last(in log: [UInt8]) -> [NodeLogLine] {
+        var (found, undated) = ([NodeLogLine](), [NodeLogLine]())
         var rest = log[...]
         while !rest.isEmpty, found.count < self.lines, undated.count < LogQuery.linesMax {
             let start = rest.lastIndex(of: UInt8(ascii: "\n")).map { $0 + 1 } ?? 0
             let line = rest[start...]
             rest = rest[..<max(0, start - 1)]
             guard !line.isEmpty else { continue }
-            let entry = LogEntry(String(decoding: line, as: UTF8.self))
+            let entry = NodeLogLine(String(decoding: line, as: UTF8.self))
             undated.append(entry)
             guard let time = entry.time else { continue }
             for index in undated.indices { undated[index].time = time }

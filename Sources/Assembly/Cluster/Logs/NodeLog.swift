@@ -68,7 +68,7 @@ package struct NodeLog: Sendable {
     // MARK: Reading
 
     /// Returns the last lines that the query admits, the oldest first. Throws if the journal cannot be read.
-    package func entries(_ query: LogQuery) async throws -> [LogEntry] {
+    package func entries(_ query: LogQuery) async throws -> [NodeLogLine] {
         var file = LogFollower(path: self.layout.logFile, skipsPast: false)
         return query.select(from: [file.newBytes(), try await self.journalLines(query).bytes])
     }
@@ -85,7 +85,7 @@ package struct NodeLog: Sendable {
                 let start = past.cursor.map { ["--after-cursor", $0, "--no-tail"] } ?? ["--lines", "0"]
                 group.addTask {
                     try await program.follow(arguments + start + ["--follow"]) { line in
-                        if query.admits(LogEntry(line)) { console.line(line) }
+                        if query.admits(NodeLogLine(line)) { console.line(line) }
                     }
                 }
             }

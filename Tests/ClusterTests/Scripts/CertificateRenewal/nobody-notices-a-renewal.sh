@@ -23,4 +23,4 @@ lines=$(wc -l <$D/stream); goes_on() { [ $(wc -l <$D/stream) -gt $lines ]; }
 echo "== stream"; until_true goes_on && sort -u $D/stream
 echo "== log"
 grep -iE "unauthorized|forbidden|failed to (reload|save|rotate serving) certificate" $D/state/martlet.log
-echo "== renewed"; grep -c "apiserver.crt.*certificate renewed" $D/state/martlet.log
+echo "== renewed"; grep -c "certificate renewed.*apiserver.crt" $D/state/martlet.log

@@ -18,7 +18,7 @@ until_true announced && echo three
 
 echo "== skipped"
 k annotate service hello martlet.io/fail-point=proxy
-skips() { [ $(grep -c 'Service default/hello.*skipping an object' $D/state/martlet.log) = $1 ]; }
+skips() { [ $(grep -c 'skipping an object.*Service default/hello' $D/state/martlet.log) = $1 ]; }
 until_true skips 1; reports
 kill -9 $(cat $D/state/martlet.pid); until_true flock -n $D/state/martlet.pid true
 timeout 100 $M up $F --detach >/dev/null; until_true skips 2; reports

@@ -2,7 +2,7 @@ package import Core
 internal import Documents
 
 /// A line that was read from a node's log, in either format.
-package struct LogEntry: Sendable {
+package struct NodeLogLine: Sendable {
     /// The whole line.
     package let text: String
     /// The time of the event. A line that another program wrote has that of the line before it, if there is one.

@@ -3,7 +3,7 @@ internal import Cluster
 internal import Logging
 
 /// `martlet logs`: shows the node's log, or changes its level.
-struct LogsCommand: AsyncParsableCommand {
+struct NodeLogsCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "logs",
         abstract: "Show this node's log, or change its level while the node runs.",
