@@ -9,8 +9,6 @@ internal import Transport
 
 /// Checks whether a cluster that another process runs has the requested settings and is ready.
 struct RunningCluster {
-    /// Timeout for a newly started cluster to become ready.
-    private static let timeout = Duration.seconds(20)
     private static let pollInterval = Duration.milliseconds(100)
     private static let restart = "run `martlet stop`, and then this command again; containers go on running meanwhile"
 
@@ -24,6 +22,8 @@ struct RunningCluster {
     let options: ClusterOptions
     let process: Int32
     let logger: Logger
+    /// Timeout for a newly started cluster to become ready.
+    var timeout = Duration.seconds(20)
 
     /// The message for a start that finds the cluster ready. It says if the cluster runs another executable, because
     /// after a new build "nothing to do" would hide that the old one is still running.
@@ -54,7 +54,7 @@ struct RunningCluster {
             )
         }
         let clock = SystemWallClock()
-        let deadline = clock.steady() + Self.timeout
+        let deadline = clock.steady() + self.timeout
         while let problem = await self.problem() {
             let layout = ClusterLayout(self.options)
             guard ProcessLock.holder(path: layout.pidFile) != nil else { return false }

@@ -30,8 +30,13 @@ struct ServiceUnit {
                 try await self.manager.setEnabled(true, Self.name)
                 try await self.manager.start(Self.name, timeout: Self.startTimeout)
                 guard let process = ProcessLock.holder(path: ClusterLayout(self.options).pidFile) else { return }
-                _ = try await RunningCluster(options: self.options, process: process, logger: logger)
-                    .becomesReady(changed: [])
+                _ = try await RunningCluster(
+                    options: self.options,
+                    process: process,
+                    logger: logger,
+                    timeout: .seconds(120)
+                )
+                .becomesReady(changed: [])
             }
         } catch {
             console.line("Warning: see `systemctl status martlet`. `systemctl enable --now martlet` tries again.")
