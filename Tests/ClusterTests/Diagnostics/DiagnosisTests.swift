@@ -7,7 +7,7 @@ struct DiagnosisTests {
     /// Runs a script, and expects that each section contains its texts.
     private func run(_ name: String, expecting sections: [String: [String]]) throws -> [String: String] {
         let output = try IsolatedMachine.run(
-            ShellScript.text("Diagnosis/functions") + ShellScript.text("Diagnosis/\(name)")
+            ShellScript.localCluster + ShellScript.text("Diagnosis/functions") + ShellScript.text("Diagnosis/\(name)")
         )
         for (section, texts) in sections {
             let found = output[section] ?? output[""] ?? ""
