@@ -8,7 +8,7 @@ F="--data-dir $D/first --state-dir $D/first-state --kubeconfig $KUBECONFIG"
 $M init $F > $D/init 2>&1 || cat $D/init
 read -r _ join < <(tail -n 1 $D/init)
 echo "== named"
-opening=$(grep -oE 'iptables-nft -I INPUT [^`]* 6443 -j ACCEPT' $D/init); echo "$opening"
+opening=$(grep -oE 'iptables-nft -I INPUT [^`]* 6443 -j ACCEPT' $D/init | uniq); echo "$opening"
 iptables-nft -A INPUT -j REJECT; at far $join | grep -o 'ufw allow 6443/tcp'
 echo "== joined"
 $opening; $M up $F --detach --sample >/dev/null; at far $join >/dev/null

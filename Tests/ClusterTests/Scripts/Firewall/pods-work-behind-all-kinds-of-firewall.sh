@@ -53,7 +53,7 @@ from_outside 192.0.2.1; echo $?; iptables-nft -D INPUT -s 192.0.2.2 -j DROP
 policy deny 'podSelector: {}, policyTypes: [Ingress]'; blocked deploy/hello "$(address web):8080"
 k delete networkpolicy deny >/dev/null
 echo "== Docker"
-iptables-nft -N DOCKER; until_true eval 'iptables-nft -S FORWARD | grep cluster'; iptables-nft -S FORWARD | head -n 1
+iptables-nft -N DOCKER; until_true eval 'iptables-nft -S FORWARD | grep cluster'; iptables-nft -S FORWARD 2>&1 | grep ^-P
 answer from_outside 192.0.2.1:$port
 echo "== log"
 $M logs $F 2>&1 | grep -oE 'found a firewall|(added|restored) the rule|iptables-legacy -I INPUT -p tcp --dport 6443' | sort -u
