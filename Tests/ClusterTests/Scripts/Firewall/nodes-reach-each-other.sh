@@ -9,7 +9,8 @@ $M init $F > $D/init 2>&1 || cat $D/init
 read -r _ join < <(tail -n 1 $D/init)
 echo "== named"
 opening=$(grep -oE 'iptables-nft -I INPUT [^`]* 6443 -j ACCEPT' $D/init | uniq); echo "$opening"
-iptables-nft -A INPUT -j REJECT; at far $join | grep -o 'ufw allow 6443/tcp'
+iptables-nft -A INPUT -p tcp --dport 6443 -j REJECT --reject-with tcp-reset
+at far $join | grep -o 'ufw allow 6443/tcp' | uniq
 echo "== joined"
 $opening; $M up $F --detach --sample >/dev/null; at far $join >/dev/null
 pod=$(k get pods -o jsonpath='{.items[0].status.podIP}')
