@@ -45,7 +45,7 @@ final class BusConnection {
 
     /// Calls a method, and returns its answer.
     @discardableResult
-    func call(_ service: BusService, _ method: String, _ arguments: [BusValue] = []) throws -> BusMessage {
+    func call(_ service: BusService, method: String, _ arguments: [BusValue] = []) throws -> BusMessage {
         var pointer: OpaquePointer?
         let (name, path, interface) = (service.name, service.path, service.interface)
         let status = sd_bus_message_new_method_call(self.bus, &pointer, name, path, interface, method)

@@ -12,7 +12,7 @@ package enum FirewalldClient {
     package static func deactivate(policy: String) async throws {
         let settings = BusValue.array(of: "{sv}", [.entry("ingress_zones", .variant(.strings([])))])
         try await BusConnection.with(socket: "/run/dbus/system_bus_socket", on: Self.queue) {
-            _ = try $0.call(Self.policies, "setPolicySettings", [.string(policy), settings])
+            _ = try $0.call(Self.policies, method: "setPolicySettings", [.string(policy), settings])
         }
     }
 }

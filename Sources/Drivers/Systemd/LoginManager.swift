@@ -22,7 +22,7 @@ package struct LoginManager: Sendable {
     /// Takes a lock that delays a shutdown until the descriptor is closed. It outlives restarts of logind and the bus.
     package func delayShutdown(who: String, why: String) async throws -> Descriptor {
         try await BusConnection.with(socket: self.socket, on: Self.queue) {
-            try $0.call(.login, "Inhibit", ["shutdown", who, why, "delay"].map(BusValue.string)).descriptor()
+            try $0.call(.login, method: "Inhibit", ["shutdown", who, why, "delay"].map(BusValue.string)).descriptor()
         }
     }
 
@@ -30,7 +30,7 @@ package struct LoginManager: Sendable {
     package func delayMax() async throws -> Duration {
         try await BusConnection.with(socket: self.socket, on: Self.queue) {
             let arguments = [BusService.login.interface, "InhibitDelayMaxUSec"].map(BusValue.string)
-            let answer = try $0.call(BusService.login.properties, "Get", arguments)
+            let answer = try $0.call(BusService.login.properties, method: "Get", arguments)
             try answer.enterVariant()
             return .microseconds(try answer.number("t") as UInt64)
         }
@@ -44,7 +44,7 @@ package struct LoginManager: Sendable {
         let rule = "type='signal',sender='\(login.name)',interface='\(login.interface)',member='\(member)'"
         try await withTaskCancellationHandler {
             try await BusConnection.with(socket: self.socket, on: DispatchQueue(label: "logind signals")) {
-                try $0.call(.daemon, "AddMatch", [.string(rule)])
+                try $0.call(.daemon, method: "AddMatch", [.string(rule)])
                 receive(.subscribed)
                 while let message = try $0.receive(interrupt: interrupt) {
                     guard message.isSignal(member, of: login), !message.isUnicast else { continue }

@@ -30,7 +30,7 @@ package struct UnitManager: Sendable {
         try await self.run {
             let answer = try $0.call(
                 .manager,
-                "StartTransientUnit",
+                method: "StartTransientUnit",
                 [.string(unit), mode, Self.list(properties), others]
             )
             try Self.finish(job: answer.text("o"), of: unit, on: $0, timeout: BusConnection.timeout)
@@ -40,7 +40,7 @@ package struct UnitManager: Sendable {
     /// Starts a unit, and returns when it has started.
     package func start(_ unit: String, timeout: Duration = .seconds(25)) async throws {
         try await self.run {
-            let job = try $0.call(.manager, "StartUnit", [.string(unit), .string("replace")]).text("o")
+            let job = try $0.call(.manager, method: "StartUnit", [.string(unit), .string("replace")]).text("o")
             try Self.finish(job: job, of: unit, on: $0, timeout: timeout)
         }
     }
@@ -70,7 +70,7 @@ package struct UnitManager: Sendable {
     }
 
     private func call(_ method: String, _ arguments: [BusValue]) async throws {
-        try await self.run { _ = try $0.call(.manager, method, arguments) }
+        try await self.run { _ = try $0.call(.manager, method: method, arguments) }
     }
 
     private func run(_ body: @escaping @Sendable (BusConnection) throws -> Void) async throws {
