@@ -11,23 +11,20 @@ struct ClientConnector: Sendable {
     private let serverName: String?
     /// The context for the connection to an `https://` proxy.
     private let proxyTLS: NIOSSLContext?
-    private let checksNameItself: Bool
+    private let trustsAnyone: Bool
 
     init(endpoint: HTTPEndpoint, tls: TLSClientConfiguration?, options: HTTPClientOptions) throws {
         self.endpoint = endpoint
         self.options = options
-        var (proxyTrust, checksNameItself) = (tls?.trust ?? .system, options.proxy != nil)
-        if case .anyone = proxyTrust { checksNameItself = false }
+        var proxyTrust = tls?.trust ?? .system
+        self.trustsAnyone = if case .anyone = proxyTrust { true } else { false }
         // As in Go, the endpoint's CAs also count for the proxy.
         if case .authorities(let pem) = proxyTrust { proxyTrust = .systemAnd(pem: pem) }
-        self.checksNameItself = checksNameItself
         self.proxyTLS =
             options.proxy?.url.isSecure == true
             ? try TLSClientConfiguration(trust: proxyTrust).makeContext(version: .http1) : nil
         self.tls = try tls.map { tls in
-            try RenewableContext(tls.certificate) {
-                try tls.makeContext(version: options.version, checksName: options.proxy == nil)
-            }
+            try RenewableContext(tls.certificate) { try tls.makeContext(version: options.version) }
         }
         self.serverName = tls?.serverName
     }
@@ -58,9 +55,7 @@ struct ClientConnector: Sendable {
                     let prepare = { try self.prepare($0, promise: promise, didChange: didChange) }
                     guard let proxy = self.options.proxy else { return try prepare(channel) }
                     let pipeline = channel.pipeline.syncOperations
-                    if let tls = self.proxyTLS {
-                        try pipeline.addHandler(Self.makeTLSHandler(tls, for: proxy.url.host))
-                    }
+                    if let tls = self.proxyTLS { try self.addTLS(tls, for: proxy.url.host, to: pipeline) }
                     let handshake = ProxyHandshake(
                         proxy,
                         target: self.isForwarded ? nil : self.endpoint.authority,
@@ -97,18 +92,20 @@ struct ClientConnector: Sendable {
         if let tls = self.tls {
             var name = self.serverName
             if name == nil, case .tcp(let host, _) = self.endpoint { name = host }
-            let handler = try Self.makeTLSHandler(tls.current, for: name)
-            try pipeline.addHandler(handler)
-            if self.checksNameItself { try pipeline.addHandler(TunnelIdentityCheck(host: name ?? "", tls: handler)) }
+            try self.addTLS(tls.current, for: name, to: pipeline)
         }
         try pipeline.addHandler(
             ClientNegotiator(options: self.options, isSecure: self.tls != nil, promise: promise, didChange: didChange)
         )
     }
 
-    /// Creates a TLS handler. An IP address is not sent as SNI (RFC 6066 §3), but the certificate is checked for it.
-    private static func makeTLSHandler(_ tls: NIOSSLContext, for name: String?) throws -> NIOSSLClientHandler {
+    /// Adds the handlers for TLS. An IP address is not sent as SNI (RFC 6066 §3), but the certificate is checked for it.
+    private func addTLS(_ tls: NIOSSLContext, for name: String?, to pipeline: ChannelPipeline.SynchronousOperations)
+        throws
+    {
         let isAddress = name.flatMap { try? SocketAddress(ipAddress: $0, port: 0) } != nil
-        return try NIOSSLClientHandler(context: tls, serverHostname: isAddress ? nil : name)
+        let handler = try NIOSSLClientHandler(context: tls, serverHostname: isAddress ? nil : name)
+        try pipeline.addHandler(handler)
+        if !self.trustsAnyone { try pipeline.addHandler(ServerNameCheck(host: name ?? "", tls: handler)) }
     }
 }

@@ -2,12 +2,12 @@ internal import NIOSSL
 
 extension TLSClientConfiguration {
     /// The configuration in NIOSSL's terms. Parses certificates; throws `TransportError.badCredentials`.
-    /// - Parameter checksName: false if the caller checks for whom the certificate is.
-    func makeContext(version: HTTPClientOptions.Version, checksName: Bool = true) throws -> NIOSSLContext {
+    /// It checks only who has signed the server's certificate: `ServerNameCheck` must follow it in the pipeline.
+    func makeContext(version: HTTPClientOptions.Version) throws -> NIOSSLContext {
         do {
             var configuration = TLSConfiguration.makeClientConfiguration()
             configuration.minimumTLSVersion = .tlsv12
-            if !checksName { configuration.certificateVerification = .noHostnameVerification }
+            configuration.certificateVerification = .noHostnameVerification
             configuration.applicationProtocols =
                 switch version {
                 case .http1: ["http/1.1"]

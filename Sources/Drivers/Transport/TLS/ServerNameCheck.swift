@@ -3,9 +3,9 @@ internal import NIOCore
 internal import NIOSSL
 internal import NIOTLS
 
-/// Checks that the certificate of a server behind a proxy is for the host that was asked for. NIOSSL's own check would
-/// compare the certificate's addresses with the socket's peer, which is the proxy. Confined to its event loop.
-final class TunnelIdentityCheck: ChannelInboundHandler {
+/// Checks that a server's certificate is for the host that was asked for. It follows the rules of Go's clients, on a
+/// direct connection as well as inside a proxy's tunnel. Confined to its event loop.
+final class ServerNameCheck: ChannelInboundHandler {
     typealias InboundIn = ByteBuffer
 
     private let host: String
@@ -32,7 +32,7 @@ final class TunnelIdentityCheck: ChannelInboundHandler {
     /// Matches the subject alternative names, in which a wildcard stands for the whole first label (RFC 9525 §6.3).
     private func isForHost(_ certificate: NIOSSLCertificate) -> Bool {
         let names = certificate._subjectAlternativeNames()
-        if let address = IPAddress(self.host) {
+        if let address = IPAddress(String(self.host.prefix { $0 != "%" })) {
             return names.contains { $0.nameType == .ipAddress && $0.contents.elementsEqual(address.bytes) }
         }
         let host = (self.host.hasSuffix(".") ? String(self.host.dropLast()) : self.host).lowercased()
