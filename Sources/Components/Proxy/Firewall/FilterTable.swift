@@ -123,7 +123,7 @@ struct FilterTable: Hashable, Sendable {
             case (.return, _) where depth > 0: return (places, false)
             case (.deny, .narrow), (.return, _): (first, last) = (index + 1, nil)
             case (.jump(let target, let returns), let scope):
-                // firewalld addresses the rules that choose a zone or a policy by their indices: none may be added there.
+                // firewalld addresses the rules that choose a zone or a policy by index: none may be added there.
                 let leadsToZone = self.isFirewalld && (chain.hasSuffix("_ZONES") || target.hasSuffix("_ZONES"))
                 let isGeneral = scope != .narrow && !leadsToZone && self.isGeneral(target, depth: depth + 1)
                 // Administrators put into these two zones whom they want to ban.
