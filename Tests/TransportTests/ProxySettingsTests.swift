@@ -42,7 +42,7 @@ struct ProxySettingsTests {
     @Test(arguments: ["socks5://a:secret@p", "ftp://a:secret@p", "a:1/secret@p", "http://a:secret@p:x"])
     func anUnusableProxyIsAnErrorThatNamesItsVariable(text: String) throws {
         let error = #expect(throws: TransportError.self) { try Self.proxy(for: "http://a.test", ["http_proxy": text]) }
-        #expect(error?.dialingText.hasPrefix("proxyconnect tcp: HTTP_PROXY ") == true)
+        #expect(error?.description.hasPrefix("proxyconnect tcp: HTTP_PROXY ") == true)
         #expect(error?.description.contains("secret") == false)
     }
 

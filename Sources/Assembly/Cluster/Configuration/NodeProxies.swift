@@ -42,7 +42,7 @@ package struct NodeProxies {
                     "Proxy for \(scheme): \($0), except for the cluster itself\(exempt) (\(source))"
                 }
             } catch {
-                return "Warning: \(scheme) requests to other machines will fail: \(error.dialingText) (\(source))"
+                return "Warning: \(scheme) requests to other machines will fail: \(error) (\(source))"
             }
         }
     }

@@ -65,7 +65,7 @@ package struct ClusterInfo {
                         + "--print-join-command` with the address in it, since the CA may have been rotated"
                     : "check the address, and that `martlet init` has run there. "
                         + HostFirewall.remoteAdvice(port: endpoint.port)
-                let cause = error.dialingText
+                let cause = error.description
                 throw BootstrapError(.notReady, "no connection to the API server at \(endpoint) (\(cause)): \(remedy)")
             }
         }

@@ -41,7 +41,7 @@ struct NodeRegistration: Sendable {
             } catch {
                 reason = "\(error)"
             }
-            self.logger.failed(to: "register node", self.options.nodeName, cause: reason)
+            self.logger.failed(to: "register node", self.options.nodeName, cause: reason, patience: .seconds(10))
             try await self.clock.sleep(for: pause)
             pause = min(pause * 3 / 2, .seconds(5))
         }

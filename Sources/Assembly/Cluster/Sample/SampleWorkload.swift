@@ -106,9 +106,9 @@ package struct SampleWorkload {
             trials = await TrialPods(node: node, causes: causes).run { Surroundings() }
         }
         let lines = trials.flatMap(\.findings).flatMap(\.lines).joined(separator: "\n")
-        guard lines.isEmpty else {
-            throw BootstrapError(.notReady, "the sample's pods have no working network:\n\(lines)")
-        }
+        guard !lines.isEmpty else { return }
+        self.console.line(lines)
+        throw BootstrapError(.notReady, "the sample's pods have no working network: see the findings above")
     }
 
     private func prove(_ what: String, host: String, port: Int) async throws {

@@ -77,7 +77,7 @@ struct ClientConnector: Sendable {
             }
         connected.whenFailure { error in
             let failure = TransportError(.connectFailed, "connect to \(first)", cause: error)
-            promise.fail(self.options.proxy == nil ? failure : TransportError(proxy: failure.dialingText))
+            promise.fail(self.options.proxy == nil ? failure : TransportError(proxy: failure.description))
         }
         return promise.futureResult
     }

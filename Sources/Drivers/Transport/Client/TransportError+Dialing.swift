@@ -9,13 +9,10 @@ extension TransportError {
     /// the server behind the proxy.
     init(proxy problem: String) { self.init(.connectFailed, Self.proxyPrefix + problem) }
 
-    /// A dial error in the wording of Go's clients, as found in Kubernetes' messages; for any other failure, its own
-    /// description.
-    package var dialingText: String {
+    /// A dial error in the wording of Go's clients, as found in Kubernetes' messages; nil for any other failure.
+    var dialFailure: String? {
         if self.message.hasPrefix(Self.proxyPrefix) { return self.message }
-        guard self.code == .connectFailed, let failure = self.cause as? NIOConnectionError else {
-            return self.description
-        }
+        guard self.code == .connectFailed, let failure = self.cause as? NIOConnectionError else { return nil }
         guard let single = failure.connectionErrors.first else {
             return "dial tcp: lookup \(failure.host): no such host"
         }

@@ -70,7 +70,7 @@ package struct ClientConfiguration: Sendable {
         do {
             if let url = connection.proxyURL { self.proxy = try HTTPProxy(url, from: "the kubeconfig's proxy-url") }
         } catch {
-            throw ClientError(.invalidConfiguration, error.dialingText)
+            throw ClientError(.invalidConfiguration, error.description)
         }
     }
 }

@@ -84,7 +84,9 @@ struct NetworkCauses: Sendable {
     /// - Parameter serverAnswers: true if the pod can connect to its node's DNS server directly.
     func dns(_ name: String, failure: String, serverAnswers: Bool) -> Finding {
         let what = "a pod cannot resolve \(name): \(failure)"
-        guard serverAnswers else { return self.filtered(what, chain: "INPUT", rule: "-i \(self.options.bridgeName)") }
+        // The rule admits only what the service proxy has sent to the node, and none of the machine's own ports.
+        let rule = "-i \(self.options.bridgeName) -m conntrack --ctstate DNAT"
+        guard serverAnswers else { return self.filtered(what, chain: "INPUT", rule: rule) }
         return self.finding(
             what,
             cause: "a firewall drops UDP to port \(self.options.addOns.dns.port), or the Service kube-dns is broken",

@@ -73,8 +73,7 @@ final class OpenIDTokens: TokenVerifier {
             do {
                 keys = try await self.fetch()
             } catch {
-                let cause = (error as? TransportError)?.dialingText ?? "\(error)"
-                self.servers.logger.failed(to: "fetch OIDC keys", self.issuer.url, cause: cause)
+                self.servers.logger.failed(to: "fetch OIDC keys", self.issuer.url, cause: error)
                 throw error
             }
             self.servers.logger.succeeded(to: "fetch OIDC keys", self.issuer.url)

@@ -78,7 +78,7 @@ struct ComponentStatusEndpoint: Sendable {
             return (200..<400).contains(answer.status)
                 ? nil : "HTTP probe failed with statuscode: \(answer.status)"
         } catch {
-            return "Get \"\(url)\": \((error as? TransportError)?.dialingText ?? "\(error)")"
+            return "Get \"\(url)\": \(error)"
         }
     }
 }

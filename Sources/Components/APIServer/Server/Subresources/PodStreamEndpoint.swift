@@ -44,7 +44,7 @@ struct PodStreamEndpoint: Sendable {
                         prepare: Self.removeCredentials
                     )
                 } catch let error as TransportError {
-                    throw StatusError.internalError("error dialing backend: \(error.dialingText)")
+                    throw StatusError.internalError("error dialing backend: \(error)")
                 }
             }
         )

@@ -147,7 +147,7 @@ struct ProxyEndpoint: Sendable {
         } catch {
             await own?.shutdown()
             guard let error = error as? TransportError else { throw error }
-            throw StatusError.serviceUnavailable("error trying to reach service: \(error.dialingText)")
+            throw StatusError.serviceUnavailable("error trying to reach service: \(error)")
         }
     }
 

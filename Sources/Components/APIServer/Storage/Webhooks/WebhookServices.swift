@@ -36,7 +36,7 @@ struct WebhookServices: Sendable {
             let cause =
                 switch error {
                 case let error as TransportError:
-                    error.code == .timedOut ? "context deadline exceeded" : error.dialingText
+                    error.code == .timedOut ? "context deadline exceeded" : error.description
                 case let error as StatusError: error.status.message
                 default: "\(error)"
                 }

@@ -32,7 +32,7 @@ extension RegistryConnection {
         if transport.code == .timedOut {
             return RuntimeError(.unavailable, "\(self.reference): \(place) timed out")
         }
-        return RuntimeError(.unavailable, "\(self.reference): cannot reach \(place): \(transport.dialingText)")
+        return RuntimeError(.unavailable, "\(self.reference): cannot reach \(place): \(transport)")
     }
 
     /// Returns the error for an unexpected response status.
