@@ -99,7 +99,7 @@ struct ClientConnector: Sendable {
         )
     }
 
-    /// Adds the handlers for TLS. An IP address is not sent as SNI (RFC 6066 §3), but the certificate is checked for it.
+    /// Adds the TLS handlers. An IP address is not sent as SNI (RFC 6066 §3), but the certificate is checked for it.
     private func addTLS(_ tls: NIOSSLContext, for name: String?, to pipeline: ChannelPipeline.SynchronousOperations)
         throws
     {
