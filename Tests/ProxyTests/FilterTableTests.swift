@@ -70,6 +70,13 @@ struct FilterTableTests {
         #expect(FirewallSurvey(tables: [table]).gaps(cluster: "martlet").first?.contains("NftablesTableOwner") == true)
     }
 
+    @Test func theAdministratorsGeneralDenialsStayInForce() {
+        let limited = Self.table(["INPUT": [Rule(effect: .deny, scope: .broad), Self.ssh]], drops: true)
+        #expect(Self.edits(limited) == [.insert(chain: "INPUT", index: 2)])
+        let chains = ["INPUT": [Self.jump("DOCKER-USER")], "DOCKER-USER": [Self.ssh, Self.reject]]
+        #expect(Self.edits(Self.table(chains, drops: true)) == [.insert(chain: "INPUT", index: 1)])
+    }
+
     @Test func aLoopOfJumpsEnds() {
         let table = Self.table(["INPUT": [Self.jump("loop")], "loop": [Self.jump("loop")]], drops: true)
         #expect(Self.edits(table) == [.insert(chain: "INPUT", index: 1)])

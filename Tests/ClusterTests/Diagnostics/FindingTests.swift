@@ -31,6 +31,22 @@ struct FindingTests {
         #expect(self.findings { $0.host.disks = [.init(path: "/", freeBytes: 11 << 30, capacityBytes: 1 << 40)] } == [])
     }
 
+    @Test func aLostMemberIsRemovedByRecoveryIfThereIsNoQuorum() {
+        func remedy(members: Int) -> String {
+            var status = NodeStatus(name: "one", role: "control-plane", address: "192.0.2.1", time: Self.now)
+            (status.process, status.host.uplink) = (7, "eth0")
+            status.store = (0..<members).map { .init(name: "\($0)", failure: $0 == 1 ? "no answer" : nil) }
+            return status.findings.first?.remedy ?? ""
+        }
+        #expect(remedy(members: 2).hasSuffix("run `martlet recover` here"))
+        #expect(remedy(members: 3).hasSuffix("delete its Node"))
+    }
+
+    @Test func theProxiesOfTheServiceAreSeen() {
+        let lines = ["# HTTP_PROXY=old", "MARTLET_FLAGS=-v", #"https_proxy="http://a:b=@proxy:3128""#, "NO_PROXY=x"]
+        #expect(NodeProxies.variables(in: lines) == ["HTTPS_PROXY": "http://a:b=@proxy:3128", "NO_PROXY": "x"])
+    }
+
     @Test func aWrongClockIsNamed() {
         #expect(
             self.findings { $0.clockSkewSeconds = -7200 } == ["this machine's clock is 2h behind the control plane's"]

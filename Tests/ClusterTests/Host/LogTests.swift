@@ -23,6 +23,8 @@ struct LogTests {
         #expect(messages(try LogQuery(lines: 1)) == ["Error: four"])
         #expect(messages(try LogQuery(lines: 9, component: "dns")) == ["two", "three"])
         #expect(messages(try LogQuery(lines: 9, since: "2026-01-01T01:00:03+01:00")) == ["three", "Error: four"])
+        let failed = try LogQuery(lines: 1).select(from: [Array(file.utf8), Array("Error: five\n".utf8)])
+        #expect(failed.map(\.message) == ["Error: five"])
         #expect(throws: BootstrapError.self) { try LogQuery(lines: 9, since: "yesterday") }
     }
 

@@ -47,7 +47,7 @@ struct ShutdownPlanTests {
     }
 
     @Test(arguments: [
-        ("Always", "", true, "resumed"), ("OnFailure", "", true, "resumed"), ("Never", "", true, "failed"),
+        ("Always", "", true, "resumed"), ("OnFailure", "", true, "failed"), ("Never", "", true, "failed"),
         ("OnFailure", "Job", false, "failed"), ("Always", "DaemonSet", true, "resumed"),
         ("Always", "ReplicaSet", true, "replaced"), ("Always", "ReplicaSet", false, "resumed"),
     ]) func onlyPodsThatAreMeantToFinishFail(policy: String, owner: String, hasOtherNodes: Bool, fate: String) throws {

@@ -100,7 +100,9 @@ private struct FirewallPasses {
                 self.advice = advice
             }
             let traffic = survey.isEmpty ? nil : self.traffic(nodes: nodes)
-            try await self.keeper.keep(traffic, addresses: self.options.nodeAddresses)
+            // A single node without a network may have taken the address of Docker's bridge, which is no uplink.
+            let isChosen = self.options.isMultiNode || self.options.isNodeAddressFixed
+            try await self.keeper.keep(traffic, addresses: isChosen ? self.options.nodeAddresses : [])
             self.logger.succeeded(to: "open the firewall for the cluster")
         } catch {
             self.logger.failed(to: "open the firewall for the cluster", cause: error, level: .error, patience: .zero)

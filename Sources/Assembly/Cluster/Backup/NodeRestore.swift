@@ -67,7 +67,7 @@ package struct NodeRestore {
         try await BackgroundProcess(layout: ClusterLayout(options), console: console).start(
             options.upArguments(asVerboseAs: CommandLine.arguments)
         )
-        await ServiceUnit(options)?.takeOver(console: console, logger: logger)
+        try await ServiceUnit(options)?.takeOver(console: console, logger: logger)
         try await Self.report(plan, options, console: console, logger: logger)
     }
 

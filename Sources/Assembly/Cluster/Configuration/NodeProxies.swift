@@ -7,11 +7,12 @@ internal import Transport
 /// sudo nor systemd would pass them to the next start. A variable in the environment wins over the saved one.
 package struct NodeProxies {
     private let file: SavedLines
-    private let environment: (String) -> String?
+    /// The service's environment file, which commands would otherwise not see; nil for a node that is not its own.
+    private let serviceFile: SavedLines?
 
-    init(_ file: SavedLines, environment: @escaping (String) -> String? = CurrentProcess.environment(_:)) {
-        self.file = file
-        self.environment = environment
+    init(_ layout: ClusterLayout) {
+        self.file = layout.proxyVariables
+        self.serviceFile = layout.isUsualNode ? SavedLines(path: "/etc/default/martlet") : nil
     }
 
     /// Makes a command use the proxies of the node with this data directory, if there is one.
@@ -20,23 +21,35 @@ package struct NodeProxies {
         if let options = flags.flatMap({ try? ClusterOptions(flags: $0) }) { options.adoptProxies() }
     }
 
+    /// Returns the proxy variables among the assignments of an `EnvironmentFile` (systemd.exec(5)).
+    static func variables(in lines: [String]) -> [String: String] {
+        let all = SavedFlags.flags(in: lines.joined(separator: "\n")).mapValues { value in
+            let isQuoted = value.utf8.count > 1 && ["\"", "'"].contains { value.hasPrefix($0) && value.hasSuffix($0) }
+            return isQuoted ? String(value.dropFirst().dropLast()) : value
+        }
+        return ProxySettings(environment: { all[$0] }).variables
+    }
+
+    private var ofService: [String: String] { Self.variables(in: self.serviceFile?.lines ?? []) }
+
     var settings: ProxySettings {
-        ProxySettings(
-            environment: self.environment,
-            fallback: SavedFlags.flags(in: self.file.lines.joined(separator: "\n"))
-        )
+        let fallback = Self.variables(in: self.file.lines).merging(self.ofService) { $1 }
+        return ProxySettings(environment: CurrentProcess.environment(_:), fallback: fallback)
     }
 
     func save() throws {
-        try self.file.write(self.settings.variables.filter { !$0.value.isEmpty }.map { "\($0)=\($1)" }.sorted())
+        let saved = Self.variables(in: self.file.lines)
+        let variables = ProxySettings(environment: CurrentProcess.environment(_:), fallback: saved).variables
+        try self.file.write(variables.filter { !$0.value.isEmpty }.map { "\($0)=\($1)" }.sorted())
     }
 
     /// The lines that tell at a start which proxies are used. They contain no credentials.
     var summary: [String] {
-        let (settings, given) = (self.settings, ProxySettings(environment: self.environment))
+        let (settings, given) = (self.settings, ProxySettings(environment: CurrentProcess.environment(_:)))
         let exempt = settings.variables["NO_PROXY"]?.nonEmpty.map { " and \($0)" } ?? ""
         return [("HTTPS", "HTTPS_PROXY"), ("HTTP", "HTTP_PROXY")].compactMap { scheme, name in
-            let source = given.variables[name] == nil ? "\(name) in \(self.file.path)" : name
+            let file = self.ofService[name] == nil ? self.file : self.serviceFile ?? self.file
+            let source = given.variables[name] == nil ? "\(name) in \(file.path)" : name
             do throws(TransportError) {
                 return try settings.proxy(in: name).map {
                     "Proxy for \(scheme): \($0), except for the cluster itself\(exempt) (\(source))"
@@ -51,7 +64,7 @@ package struct NodeProxies {
 extension ClusterOptions {
     /// The node's proxies, with the cluster's own ranges and names exempt.
     var proxySettings: ProxySettings {
-        var settings = NodeProxies(ClusterLayout(self).proxyVariables).settings
+        var settings = NodeProxies(ClusterLayout(self)).settings
         let hosts = [self.nodeName, self.endpoint?.host, self.virtualIP?.description].compactMap(\.self)
         settings.exempt(
             (self.podRanges + self.serviceRanges).map(\.description) + [".svc", "." + self.domain],

@@ -3,8 +3,9 @@ internal import Linux
 internal import Proxy
 internal import Systemd
 
-/// The cluster's policy in firewalld's permanent configuration. With it, the pods' traffic passes from the moment that
-/// firewalld has loaded its rules, even while Martlet is down.
+/// The cluster's policy in firewalld's permanent configuration. With it, traffic between pods passes from the moment
+/// that firewalld has loaded its rules, even while Martlet is down. It goes by addresses alone, and so cannot cover
+/// egress without letting pods into the machine's other bridges.
 ///
 /// Martlet never reloads firewalld, since that would discard the administrator's runtime rules. Until the next reload,
 /// the rule that `FirewallKeeper` adds does the same work. A zone would conflict with any other that names the bridge.
@@ -21,15 +22,16 @@ struct FirewalldPolicy {
     /// The file's content. A positive priority puts the policy after the zones' own rules.
     var text: String {
         let rules = zip(self.options.podRanges, self.options.nodePodRanges).flatMap { all, own in
-            let inward = "<source address=\"\(all.masked)\"/><destination address=\"\(own.masked)\"/>"
-            return (["<source address=\"\(own.masked)\"/>"] + (self.options.isMultiNode ? [inward] : [])).map {
-                "  <rule family=\"\(own.family == .ipv4 ? "ipv4" : "ipv6")\">\($0)<accept/></rule>\n"
+            let ways = [(own, all)] + (self.options.isMultiNode ? [(all, own)] : [])
+            return ways.map { source, destination in
+                "  <rule family=\"\(own.family == .ipv4 ? "ipv4" : "ipv6")\"><source address=\"\(source.masked)\"/>"
+                    + "<destination address=\"\(destination.masked)\"/><accept/></rule>\n"
             }
         }
         return """
             <?xml version="1.0" encoding="utf-8"?>
             <policy target="CONTINUE" priority="30000">
-              <description>Forwards the traffic of Martlet's pods. Martlet writes and removes this file.</description>
+              <description>Forwards traffic between Martlet's pods. Martlet writes and removes this file.</description>
               <ingress-zone name="ANY"/>
               <egress-zone name="ANY"/>
             \(rules.joined())</policy>

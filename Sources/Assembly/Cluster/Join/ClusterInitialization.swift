@@ -54,7 +54,7 @@ package struct ClusterInitialization {
         }
         configuration.flags["--has-store"] = "true"
         try configuration.save()
-        await ServiceUnit(options)?.takeOver(console: console, logger: self.logger)
+        try await ServiceUnit(options)?.takeOver(console: console, logger: self.logger)
         if let advice = try? HostFirewall.examine(options).advice { console.line("\n\(advice)") }
         guard !options.skippedPhases.contains(.bootstrapToken) else { return }
         let uploads = self.uploadCerts && !options.skippedPhases.contains(.uploadCertificates)

@@ -94,7 +94,7 @@ package struct NodeJoin {
         try await BackgroundProcess(layout: layout, console: console).start(
             options.upArguments(asVerboseAs: CommandLine.arguments)
         )
-        await ServiceUnit(options)?.takeOver(console: console, logger: logger)
+        try await ServiceUnit(options)?.takeOver(console: console, logger: logger)
     }
 
     /// Returns this machine's options, before those of the cluster are merged in.
@@ -165,8 +165,17 @@ package struct NodeJoin {
         try keys.write(to: layout.pki)
         guard options.externalStore == nil else { return }
         let identity = try await ClusterIdentity.prepare(options, now: SystemWallClock().now(), logger: logger)
-        try await withStepTimeout("the store at \(url)") {
-            try await StoreMembership(options, logger: logger).join(at: url, identity: identity)
+        do {
+            try await withStepTimeout("the store at \(url)") {
+                try await StoreMembership(options, logger: logger).join(at: url, identity: identity)
+            }
+        } catch  where (error as? BootstrapError).map({ $0.code == .notReady }) ?? !Task.isCancelled {
+            throw BootstrapError(
+                .notReady,
+                "cannot join the store at \(url): \(error)\nOpen the TCP ports \(options.storePort) and "
+                    + "\(options.storePeerPort) on all control planes, this one too, and run this command again. "
+                    + "`martlet logs firewall` on one that runs shows how."
+            )
         }
     }
 

@@ -54,8 +54,9 @@ package struct LogQuery: Sendable {
         let lists = logs.map(self.last(in:)).filter { !$0.isEmpty }
         // The order within one log is right even if the clock was set back.
         guard lists.count > 1 else { return lists.first ?? [] }
-        let epoch = Instant(nanosecondsSinceEpoch: 0)
-        return lists.joined().sorted { ($0.time ?? epoch) < ($1.time ?? epoch) }.suffix(self.lines)
+        // A log without any time holds the errors of starts that have failed, which must not be cut off.
+        let end = Instant(nanosecondsSinceEpoch: .max)
+        return lists.joined().sorted { ($0.time ?? end) < ($1.time ?? end) }.suffix(self.lines)
     }
 
     private func last(in log: [UInt8]) -> [NodeLogLine] {
@@ -73,6 +74,7 @@ package struct LogQuery: Sendable {
             found += undated.filter(self.admits)
             undated = []
         }
+        for index in undated.indices { undated[index].time = found.last?.time }
         if self.since == nil { found += undated.filter(self.admits) }
         return found.prefix(self.lines).reversed()
     }

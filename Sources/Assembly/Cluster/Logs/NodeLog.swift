@@ -55,7 +55,7 @@ package struct NodeLog: Sendable {
 
     /// Removes the log's files if they are outside the node's directories. The journal keeps its lines.
     func remove() throws {
-        guard self.layout.hasLogDirectory else { return }
+        guard self.layout.isUsualNode else { return }
         for path in [self.layout.logFile, self.layout.logFile + ".1"] { try Files.remove(path) }
         rmdir(ClusterLayout.logDirectory)
     }
@@ -112,7 +112,7 @@ package struct NodeLog: Sendable {
     /// The program and the arguments that print the node's lines of the journal; nil if it has none there.
     private var journal: (program: Program, arguments: [String])? {
         // The packaged unit may have failed before the node could record it.
-        let usual = self.layout.hasLogDirectory && Files.exists("/run/systemd/system") ? "martlet.service" : nil
+        let usual = self.layout.isUsualNode && Files.exists("/run/systemd/system") ? "martlet.service" : nil
         guard let unit = self.layout.journalUnit.lines.first ?? usual, let program = Program("journalctl") else {
             return nil
         }

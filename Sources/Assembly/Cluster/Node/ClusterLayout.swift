@@ -60,9 +60,9 @@ package struct ClusterLayout: Hashable, Sendable {
     /// The PID file, which the cluster's process holds locked.
     package var pidFile: String { "\(self.stateDirectory)/martlet.pid" }
     /// True for the machine's usual node. Further clusters and local nodes have their logs in their state directories.
-    var hasLogDirectory: Bool { self.stateDirectory == ClusterOptions.defaultStateDirectory }
+    var isUsualNode: Bool { self.stateDirectory == ClusterOptions.defaultStateDirectory }
     /// The log of a node that systemd does not run.
-    package var logFile: String { "\(self.hasLogDirectory ? Self.logDirectory : self.stateDirectory)/martlet.log" }
+    package var logFile: String { "\(self.isUsualNode ? Self.logDirectory : self.stateDirectory)/martlet.log" }
     /// The `LogLevelFile` of the running node.
     var logLevel: String { "\(self.stateDirectory)/log-level" }
     /// The systemd unit that last ran the node.

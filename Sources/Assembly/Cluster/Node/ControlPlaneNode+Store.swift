@@ -96,8 +96,9 @@ extension ControlPlaneNode {
                 if self.clock.steady() - said > .seconds(5) {
                     said = self.clock.steady()
                     let remedy =
-                        "start the other control planes; if one was restored from a backup or has a new address, "
-                        + "join it anew; if they are lost for good, run `martlet recover`"
+                        "start the other control planes, and open port \(self.options.storePeerPort) on all of them; "
+                        + "if one was restored from a backup, has a new address or has not finished its join, stop it "
+                        + "and join it anew; if they are lost for good, run `martlet recover`"
                     self.logger.warning("waiting for a quorum: \(remedy)", metadata: [LogKey.error: "\(error)"])
                 }
                 try await self.clock.sleep(for: Self.voterPollInterval)

@@ -23,7 +23,7 @@ struct BackgroundProcess {
 
     /// - Parameter arguments: those of `martlet up`, without the program's name.
     func start(_ arguments: [String]) async throws {
-        try NodeProxies(self.layout.proxyVariables).save()
+        try NodeProxies(self.layout).save()
         var follower = LogFollower(path: self.layout.logFile, skipsPast: true)
         let (reading, writing) = try Descriptor.pipe()
         try reading.setNonblocking(true)

@@ -31,7 +31,7 @@ struct ForegroundCluster {
         let role = self.options.isWorker ? "worker" : self.options.role == .single ? "cluster" : "control plane"
         self.console.line("Starting a \(role) on \(self.options.nodeName) (\(self.options.nodeAddress))")
         for remark in self.configuration.choices + self.configuration.remarks { self.console.line("Note: \(remark)") }
-        for line in NodeProxies(ClusterLayout(self.options).proxyVariables).summary { self.console.line(line) }
+        for line in NodeProxies(ClusterLayout(self.options)).summary { self.console.line(line) }
         self.options.backupSchedule?.warnOfUnusableKey(on: self.console)
         let board = try ProcessBoard()
         // The clock is created before the forks, so that the timers of all processes fire together.

@@ -22,9 +22,9 @@ struct ServiceUnit {
         (self.manager, self.options) = (manager, options)
     }
 
-    /// Enables the unit, and has it take over from the node that runs in the background. A failure is only a warning,
-    /// because the node has been set up by then.
-    func takeOver(console: Console, logger: Logger) async {
+    /// Enables the unit, and has it take over from the node that runs in the background. A failure is only a warning
+    /// while the node runs, because it has been set up by then.
+    func takeOver(console: Console, logger: Logger) async throws {
         do {
             try await console.step(Self.name) {
                 try await self.manager.setEnabled(true, Self.name)
@@ -39,12 +39,23 @@ struct ServiceUnit {
                 .becomesReady(changed: [])
             }
         } catch {
+            guard ProcessLock.holder(path: ClusterLayout(self.options).pidFile) != nil else {
+                throw BootstrapError(
+                    .process,
+                    "the node is set up, but \(Self.name) cannot run it. Mend what `martlet logs` names, which may be "
+                        + "in /etc/default/martlet, and run `systemctl restart martlet`"
+                )
+            }
             console.line("Warning: see `systemctl status martlet`. `systemctl enable --now martlet` tries again.")
         }
     }
 
-    /// Disables the unit, which would make a new cluster at the next boot.
+    /// Begins to stop the unit. Ending the node's process is not enough, because the unit retries a failed start.
+    func stop() async throws { try await self.manager.stop(Self.name) }
+
+    /// Stops and disables the unit, which would make a new cluster at the next boot.
     func disable(console: Console) async throws {
+        try await self.stop()
         guard Files.exists("/etc/systemd/system/multi-user.target.wants/\(Self.name)") else { return }
         try await console.step("\(Self.name) disabled") { try await self.manager.setEnabled(false, Self.name) }
     }

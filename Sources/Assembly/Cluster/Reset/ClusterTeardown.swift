@@ -27,6 +27,7 @@ package struct ClusterTeardown {
 
     /// Stops the node's processes, and its pods if asked to, and keeps all data (`martlet stop`).
     package func stop(includingPods: Bool) async throws {
+        try await ServiceUnit(self.options)?.stop()
         guard includingPods || self.localCluster != nil else {
             try await self.endProcesses(ClusterLayout(self.options))
             return self.console.line("Stopped. Pods keep running; `martlet stop --all` stops them, too.")

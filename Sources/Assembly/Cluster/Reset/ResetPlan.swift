@@ -47,7 +47,7 @@ package struct ResetPlan: Sendable {
         let layout = ClusterLayout(options)
         self.volumes = Self.volumes(of: options)
         self.userKubeconfigs = UserKubeconfig.all(in: layout)
-        self.log = layout.hasLogDirectory && Files.exists(layout.logFile) ? layout.logFile : nil
+        self.log = layout.isUsualNode && Files.exists(layout.logFile) ? layout.logFile : nil
         self.process = ProcessLock.holder(path: layout.pidFile)
         let path = self.parts.lazy.compactMap { $0.marker.flags["--kubeconfig"] }.first ?? options.kubeconfigPath
         // If there is no control plane here, the default kubeconfig may belong to another one, or be a user's copy.

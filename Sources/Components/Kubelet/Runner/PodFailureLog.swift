@@ -2,13 +2,15 @@ internal import Logging
 internal import Logs
 
 /// Logs the failures among the results of one pod's operations, and their ends.
+///
+/// The output of probes and hooks may quote a Secret, so it is left to the pod's events.
 struct PodFailureLog {
     private let pod: String
     private let logger: Logger
     /// The activities whose last attempt failed, each with its object.
     private var failing: [String: (activity: StaticString, object: String)] = [:]
-    /// The output of the last failed startup or liveness probe of each container.
-    private var probeOutputs: [String: String] = [:]
+    /// The containers whose startup or liveness probes have failed.
+    private var probed: Set<String> = []
 
     /// - Parameter pod: the pod's namespace and name.
     init(pod: String, logger: Logger) {
@@ -29,19 +31,20 @@ struct PodFailureLog {
         case .imageInspected(let name, let result): self.note("inspect image", result, in: name)
         case .imagePulled(let name, let result): self.note("pull image", result, in: name, patience: .zero)
         case .containerStarted(let name, _, let failure):
-            self.note("start container", cause: failure?.message, in: name, patience: .zero)
+            let cause = failure?.stage == .postStart ? "its postStart hook failed" : failure?.message
+            self.note("start container", cause: cause, in: name, patience: .zero)
             // The image may have been imported, or pulled for another pod.
             self.note("pull image", cause: nil, in: name, patience: .zero)
         case .probed(let name, _, let kind, let outcome) where kind != .readiness:
             switch outcome {
             case .success: self.note("pass probe", cause: nil, in: name, patience: .zero)
-            case .failure(let text), .error(let text): self.probeOutputs[name] = text
+            case .failure, .error: self.probed.insert(name)
             }
         default: break
         }
         for case .event(let event) in actions where event.reason == "Killing" {
-            for (name, output) in self.probeOutputs where event.message.hasPrefix("Container \(name) failed ") {
-                self.note("pass probe", cause: "\(event.message): \(output)", in: name, patience: .zero)
+            for name in self.probed where event.message.hasPrefix("Container \(name) failed ") {
+                self.note("pass probe", cause: event.message, in: name, patience: .zero)
             }
         }
     }

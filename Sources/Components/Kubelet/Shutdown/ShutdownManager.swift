@@ -67,7 +67,7 @@ struct ShutdownManager: Sendable {
             reporting = max(.zero, reporting - (self.clock.steady() - begin))
         }
         self.announce(true)
-        let duration = self.clock.steady() - start
+        let duration = DurationText.rounded(self.clock.steady() - start)
         self.context.logger.notice("graceful node shutdown finished", metadata: [LogKey.duration: "\(duration)"])
     }
 

@@ -65,8 +65,7 @@ struct ShutdownPlan: Equatable {
     private static func fate(of pod: CoreV1.Pod, hasOtherNodes: Bool) -> Fate {
         let controller = pod.metadata.ownerReferences.first { $0.controller == true }?.kind
         switch pod.spec.restartPolicy {
-        case .never: return .failed
-        case .onFailure: return controller == nil ? .resumed : .failed
+        case .never, .onFailure: return .failed
         default:
             // Nothing is known of how other controllers take the loss of a pod.
             let isReplaceable = ["ReplicaSet", "ReplicationController", "StatefulSet"].contains(controller)

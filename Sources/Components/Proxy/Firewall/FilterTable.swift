@@ -122,6 +122,10 @@ struct FilterTable: Hashable, Sendable {
             // A chain that lets some packets go on is a test that they must pass, such as that for a local address.
             case (.return, _) where depth > 0: return (places, false)
             case (.deny, .narrow), (.return, _): (first, last) = (index + 1, nil)
+            // That chain is the administrator's, and whatever it drops is meant to be dropped.
+            case (.jump("DOCKER-USER", _), _): (first, last) = (index + 1, nil)
+            // A general denial that an acceptance follows, such as a rate limit, is not the chain's final one.
+            case (.accept, _) where last != nil: (first, last) = (index + 1, nil)
             case (.jump(let target, let returns), let scope):
                 // firewalld addresses the rules that choose a zone or a policy by index: none may be added there.
                 let leadsToZone = self.isFirewalld && (chain.hasSuffix("_ZONES") || target.hasSuffix("_ZONES"))

@@ -28,7 +28,7 @@ END
 echo "== failures"
 until_true has 'warning kubelet: failed to pull image object=default/typo/c error=.*nope' && echo pull
 until_true has 'warning kubelet: failed to mount volumes object=default/early error=.*late' && echo mount
-until_true has 'warning kubelet: failed to pass probe object=default/dead/c .*will be restarted.*refused' && echo probe
+until_true has 'warning kubelet: failed to pass probe object=default/dead/c .*will be restarted"$' && echo probe
 echo "== level"
 logs --set-level debug kubelet
 kubectl run second --image 127.0.0.1:1/nope:1 > /dev/null

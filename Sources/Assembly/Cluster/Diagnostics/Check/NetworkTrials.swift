@@ -45,7 +45,7 @@ struct NetworkTrials: Sendable {
 
     func across(_ remotes: [Remote]) async -> Trial {
         guard !remotes.isEmpty else {
-            return Trial("pod to pod across nodes", skipped: "there is no pod on another node")
+            return Trial("pod to pod across nodes", skipped: "no other node is ready and runs a pod")
         }
         let findings = await remotes.mapAtOnce { remote -> Finding? in
             for address in remote.addresses {

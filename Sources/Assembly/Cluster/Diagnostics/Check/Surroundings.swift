@@ -15,8 +15,13 @@ struct Surroundings: Sendable {
     init() {}
 
     init(_ causes: NetworkCauses) async {
-        let path = causes.options.value(of: "resolv-conf", for: .kubelet)?.nonEmpty ?? "/etc/resolv.conf"
-        let servers = Self.servers(inResolvConf: Files.line(path) ?? "")
+        var path = causes.options.value(of: "resolv-conf", for: .kubelet)?.nonEmpty ?? "/etc/resolv.conf"
+        var servers = Self.servers(inResolvConf: Files.line(path) ?? "")
+        // The stub of systemd-resolved answers even if none of the servers behind it does.
+        if servers.map(\.description) == ["127.0.0.53"] {
+            path = "/run/systemd/resolve/resolv.conf"
+            servers = Self.servers(inResolvConf: Files.line(path) ?? "")
+        }
         let gateways = Self.gateways(
             ipv4: Files.line("/proc/net/route") ?? "",
             ipv6: Files.line("/proc/net/ipv6_route") ?? ""

@@ -73,8 +73,8 @@ struct HostFacts: Codable, Sendable {
             findings.append(
                 Finding(
                     "pods have an MTU of \(mtu), but \(self.uplink ?? "its link") carries only \(limit) for them",
-                    cause: "the link's MTU was lowered after they had started",
-                    remedy: "raise it again with `ip link set`, or delete this node's pods, since new ones get \(limit)"
+                    cause: "they started before the link's MTU was lowered, or before `martlet init` made a tunnel",
+                    remedy: "raise an MTU that was lowered, or recreate this node's pods, since new ones get \(limit)"
                 )
             )
         }
@@ -142,7 +142,10 @@ extension HostFacts {
         (self.firewalls, self.managesFirewalls) = (firewall?.names ?? [], firewall?.isManaged ?? true)
         guard isRunning else { return }
         self.firewallGaps = firewall?.gaps ?? []
-        if self.uplink == nil { self.lostAddressRemedy = options.lostAddressRemedy }
+        if self.uplink == nil {
+            let follows = "wait ten seconds, in which the node follows its machine; else see `martlet logs network`"
+            self.lostAddressRemedy = options.isNodeAddressFixed ? options.lostAddressRemedy : follows
+        }
         if !options.hasExternalNetwork, options.ignoredChecks.isDisjoint(with: ["all", "addressranges"]),
             let networks = try? HostNetworks.read(besides: options, hasStarted: true)
         {

@@ -18,7 +18,8 @@ extension NodeStatus {
 
     private var componentFindings: [Finding] {
         guard self.process != nil else {
-            return [Finding("Martlet is not running", remedy: "systemctl start martlet, or martlet up --detach")]
+            let remedy = "systemctl start martlet, or martlet up --detach; if that fails, `martlet check` says why"
+            return [Finding("Martlet is not running", remedy: remedy)]
         }
         var findings = self.components.compactMap { component in
             component.failure.map {
@@ -52,7 +53,9 @@ extension NodeStatus {
             if let failure = member.failure {
                 let step = "run `martlet status` on \(member.name)"
                 let isOwn = member.name == self.name
-                let remedy = isOwn ? "see `martlet logs`" : "\(step); if it is gone for good, delete its Node"
+                let hasQuorum = self.store.count { $0.failure == nil } * 2 > self.store.count
+                let removal = hasQuorum ? "delete its Node" : "run `martlet recover` here"
+                let remedy = isOwn ? "see `martlet logs`" : "\(step); if it is gone for good, \(removal)"
                 return Finding("\(name) does not answer", cause: failure, remedy: remedy)
             }
             let remedy = "delete objects that you do not need, or raise store.quotaBytes"
