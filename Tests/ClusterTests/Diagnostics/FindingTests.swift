@@ -42,6 +42,16 @@ struct FindingTests {
         #expect(remedy(members: 3).hasSuffix("delete its Node"))
     }
 
+    @Test func aWorkerNamesAKubeletThatCannotServe() {
+        #expect(self.findings { $0.awaitsServingCertificate = true }.first?.hasPrefix("the kubelet has no") == true)
+        #expect(self.findings { ($0.awaitsServingCertificate, $0.startedAt) = (true, Self.now) } == [])
+        let cutOff = self.findings {
+            ($0.role, $0.apiFailure, $0.awaitsServingCertificate) = ("worker", "i/o timeout", true)
+            $0.components = [.init(name: "runtime", failure: "its socket does not answer")]
+        }
+        #expect(cutOff == ["the API does not serve", "runtime is unhealthy"])
+    }
+
     @Test func theProxiesOfTheServiceAreSeen() {
         let lines = ["# HTTP_PROXY=old", "MARTLET_FLAGS=-v", #"https_proxy="http://a:b=@proxy:3128""#, "NO_PROXY=x"]
         #expect(NodeProxies.variables(in: lines) == ["HTTPS_PROXY": "http://a:b=@proxy:3128", "NO_PROXY": "x"])

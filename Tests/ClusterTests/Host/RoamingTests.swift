@@ -42,6 +42,13 @@ struct RoamingTests {
         )
     }
 
+    @Test func aControlPlaneHasBothAddressesOnOneLink() throws {
+        KubectlScript.compare(
+            try self.run("a-control-plane-has-both-addresses-on-one-link"),
+            ["without": "198.51.100.7", "with": "198.51.100.7 2001:db8:7::7"]
+        )
+    }
+
     @Test(.long) func aControlPlaneWithANewAddressJoinsAgain() throws {
         let step = "the line that `martlet certs upload` prints"
         KubectlScript.compare(

@@ -39,6 +39,9 @@ extension ClusterOptions {
         if self.isWorker, !self.isNodeAddressFixed {
             self.nodeAddress = self.endpoint.flatMap(self.address(towards:)) ?? self.nodeAddress
         }
+        if self.isMultiNode, !self.isSecondNodeAddressFixed {
+            self.secondNodeAddress = self.detectSecondAddress(beside: self.nodeAddress)
+        }
         try self.checkRole()
     }
 

@@ -42,7 +42,7 @@ extension ClusterFlags {
         let address = primary ?? NodeAddress.detect(families[0], outside: options.nodePodRanges)
         options.nodeAddress = address?.description ?? options.podGateway
         options.hasCloudProvider = try self.cloud.isExternal()
-        options.secondNodeAddress = second ?? options.detectedSecondAddress
+        options.secondNodeAddress = second ?? options.detectSecondAddress(beside: options.nodeAddress)
         return options
     }
 

@@ -28,15 +28,18 @@ extension ClusterOptions {
     /// The address to listen at for clients of all the cluster's families.
     var anyAddress: String { self.hasIPv6 ? "::" : "0.0.0.0" }
 
-    /// The address with which packets of the second family leave the machine now.
-    var detectedSecondAddress: IPAddress? {
+    /// The address with which packets of the second family leave the machine now. Among several nodes, it must be on
+    /// the link of the primary address: behind another link, such as a hypervisor's NAT, all may have the same one.
+    /// - Parameter current: the address that the node has beside that primary one, which needs no further look.
+    func detectSecondAddress(beside primary: String, keeping current: IPAddress? = nil) -> IPAddress? {
         // A cloud provider refuses a node that claims an address unknown to the provider.
-        guard let range = self.secondPodRange, !self.hasCloudProvider else { return nil }
-        // A machine that has a route but no address of its own would use that of a CNI provider's bridge.
-        return NodeAddress.address(towards: NodeAddress.elsewhere(range.family), keeping: self.secondNodeAddress)
-            .flatMap {
-                range.contains($0) ? nil : $0
-            }
+        guard let range = self.secondPodRange, !self.hasCloudProvider,
+            let source = NodeAddress.address(towards: NodeAddress.elsewhere(range.family), keeping: current),
+            // A machine that has a route but no address of its own would use that of a CNI provider's bridge.
+            !range.contains(source)
+        else { return nil }
+        guard self.isMultiNode, source != current else { return source }
+        return NodeAddress.address(like: source, onLinkOf: primary)
     }
 
     /// The addresses that the node would have now. One that has no successor yet stays, except that a single node
@@ -56,7 +59,10 @@ extension ClusterOptions {
             )
             if primary == nil, self.role == .single, !self.hasExternalNetwork { primary = gateway }
         }
-        var second = self.isSecondNodeAddressFixed ? self.secondNodeAddress : self.detectedSecondAddress
+        var second = self.secondNodeAddress
+        if !self.isSecondNodeAddressFixed {
+            second = self.detectSecondAddress(beside: (primary ?? current).description, keeping: second)
+        }
         if second == nil, let former = self.secondNodeAddress, self.isMultiNode || SavedFlags.isOnMachine("\(former)") {
             second = former
         }

@@ -59,6 +59,12 @@ package enum NodeAddress {
         return Self.first(destination.family, on: links.filter(\.isUp), outside: [])
     }
 
+    /// Returns `wanted` if it is on the link that has `other`, and else that link's first address of the same family.
+    static func address(like wanted: IPAddress, onLinkOf other: String) -> IPAddress? {
+        guard let link = (try? HostLinks())?.link(withAddress: other) else { return nil }
+        return link.addresses.contains(wanted.description) ? wanted : Self.first(wanted.family, on: [link], outside: [])
+    }
+
     /// The links that no cluster has made, in the kernel's order.
     private static var hostLinks: [HostLinks.Link] {
         let links = (try? HostLinks())?.links ?? [:]

@@ -8,6 +8,8 @@ extension NodeStatus {
     /// The time that a backup may take after it has become due.
     private static let backupGraceSeconds: Int64 = 900
     private static let expiryWarningSeconds: Int64 = 30 * 86_400
+    /// The time that a kubelet's request for a serving certificate may take.
+    private static let approvalSeconds: Int64 = 30
     private static let setClock = "timedatectl set-ntp true"
 
     /// All that needs attention, with causes before their effects.
@@ -39,12 +41,28 @@ extension NodeStatus {
                 )
             )
         }
-        guard let failure = self.apiFailure else { return findings }
-        let remedy =
-            self.role == NodeRole.worker.rawValue
-            ? "run `martlet status` on a control plane, and check that its firewall lets this machine in"
-            : "mend the other findings first; then see `martlet logs`"
-        return findings + [Finding("the API does not serve", cause: failure, remedy: remedy)]
+        guard let failure = self.apiFailure else { return findings + self.servingFindings }
+        let what = "the API does not serve"
+        guard self.role == NodeRole.worker.rawValue else {
+            return findings + [
+                Finding(what, cause: failure, remedy: "mend the other findings first; then see `martlet logs`")
+            ]
+        }
+        // A worker's components wait for the API, so that they are the effect here.
+        let remedy = "run `martlet status` on a control plane, and check that its firewall lets this machine in"
+        return [Finding(what, cause: failure, remedy: remedy)] + findings
+    }
+
+    private var servingFindings: [Finding] {
+        guard self.awaitsServingCertificate, let start = self.startedAt, self.time &- start > Self.approvalSeconds
+        else { return [] }
+        return [
+            Finding(
+                "the kubelet has no serving certificate, so that logs, exec and metrics fail for this node",
+                cause: "its request was denied or is pending, as it is for a name or address that another node has",
+                remedy: "`martlet logs kubelet` or `kubectl describe csr` says which; --node-ip chooses other addresses"
+            )
+        ]
     }
 
     private var storeFindings: [Finding] {

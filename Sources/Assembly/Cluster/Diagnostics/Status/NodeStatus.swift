@@ -72,6 +72,8 @@ struct NodeStatus: Codable, Sendable {
     var storeQuotaBytes: Int64?
     var nodes: [Node] = []
     var certificates: [Certificate] = []
+    /// True if the kubelet has requested its serving certificate, and has none so far. It does not listen until then.
+    var awaitsServingCertificate = false
     var lastBackup: Record?
     var backupIntervalSeconds: Int64?
     var lastCrash: Record?

@@ -34,6 +34,9 @@ package struct StatusSurvey: Sendable {
         async let preflight = Preflight(options: self.options).findings(isRunning: isRunning)
         status.host = await HostFacts.settled(self.options, isRunning: isRunning)
         status.certificates = NodeCertificates(self.options).validities
+        status.awaitsServingCertificate =
+            self.options.isWorker && !self.options.isInKubeadmCluster
+            && !Files.exists(WorkerIdentity(options: self.options, logger: self.node.logger).serverCertificatePath)
         self.addRecords(to: &status)
         if let process = status.process {
             status.startedAt = (try? FileStatus(self.node.layout.pidFile)).map { Int64($0.modifiedSeconds) }
