@@ -24,6 +24,17 @@ struct SupervisorTests {
         }
     }
 
+    @Test func aCrashIsAnnouncedUntilThatSucceeds() async throws {
+        let board = try ProcessBoard()
+        board.crashes.write(["first"])
+        await #expect(throws: Failure.self) { try await board.announceCrashes { _ in throw Failure() } }
+        var announced: [String] = []
+        try await board.announceCrashes { announced.append($0) }
+        board.crashes.write(["first", "second"])
+        try await board.announceCrashes { announced.append($0) }
+        #expect(announced == ["first", "second"])
+    }
+
     @Test(arguments: [true, false])
     func aComponentThatEndsStartsAnew(byError: Bool) async throws {
         let board = try ProcessBoard()

@@ -81,25 +81,22 @@ struct NodeComponents: Sendable {
 
     /// Records a Warning event on the Node for each crash of one of its processes, until the task is cancelled.
     private func announceCrashes(on board: ProcessBoard) async throws {
-        let (client, name) = (self.registration.client, self.options.nodeName)
-        let events = EventRecorder(
-            client: client,
-            component: "martlet",
-            host: name,
-            clock: self.clock,
-            logger: self.logger
-        )
-        async let _ = events.run()
         while true {
             try await self.clock.tick(every: Self.reconcileInterval)
-            // An event is sent only once, so it is held back until a crashed API server is reachable again.
-            guard board.hasUnannouncedCrashes, (try? await client.get(CoreV1.Node.self, name: name)) != nil else {
-                continue
-            }
-            for summary in board.takeUnannouncedCrashes() {
-                events.record(CoreV1.ObjectReference(node: name), .warning, reason: "ProcessCrashed", message: summary)
-            }
+            await ControlPlaneNode.attempt(self.logger) { try await board.announceCrashes(by: self.recordCrash) }
         }
+    }
+
+    /// Creates the event itself, since an `EventRecorder` drops what it cannot write, or still holds when its process
+    /// ends. The name follows from the summary, so that a second attempt makes no second event.
+    private func recordCrash(_ summary: String) async throws {
+        let node = CoreV1.ObjectReference(node: self.options.nodeName)
+        var events = EventCorrelator(component: "martlet", host: node.name)
+        var event = events.observe(node, .warning, reason: "ProcessCrashed", message: summary, now: self.clock.now())
+        event.metadata.name = "\(node.name).\(HashName.sha256(summary).prefix(16))"
+        do {
+            try await self.registration.client.create(event)
+        } catch let error as StatusError where error.isAlreadyExists {}
     }
 
     private func components() async throws -> [Component] {

@@ -89,13 +89,13 @@ final class ProcessBoard: Sendable {
         self.api.forgetStart()
     }
 
-    var hasUnannouncedCrashes: Bool { self.crashes.read() != self.announcedCrashes.read() }
-
-    /// The summaries of the crashes that no earlier call has returned. Only the node's process may call it.
-    func takeUnannouncedCrashes() -> [String] {
+    /// Calls `announce` with the summary of each crash that is not announced yet. A crash counts as announced only
+    /// when all calls have returned, so `announce` may see it again. Only the node's process may call this.
+    func announceCrashes(by announce: (String) async throws -> Void) async throws {
         let (all, announced) = (self.crashes.read(), self.announcedCrashes.read())
+        guard all != announced else { return }
+        for summary in all where !announced.contains(summary) { try await announce(summary) }
         self.announcedCrashes.write(all)
-        return all.filter { !announced.contains($0) }
     }
 
     /// Returns once `condition` holds. It is tested often at first, and ten times a second after a while.
