@@ -159,6 +159,18 @@ struct DNSListenerTests {
         }
     }
 
+    /// A listener ends when its node gets a new address, and some connections are then accepted but not yet served.
+    @Test func aListenerMayEndWhileClientsConnect() async throws {
+        for _ in 0..<20 {
+            let clients = (0..<30).map { _ in socket(AF_INET, Int32(SOCK_STREAM.rawValue), 0) }
+            defer { for client in clients { close(client) } }
+            try await Self.serving(Self.responder(ServiceProbe())) { server throws in
+                let address = try SocketAddress(ipAddress: server.address, port: server.port)
+                for client in clients { #expect(address.withSockAddr { connect(client, $0, socklen_t($1)) } == 0) }
+            }
+        }
+    }
+
     private static func sendFromPortZero(_ payload: [UInt8], to port: UInt16) throws {
         let number = socket(AF_INET, Int32(SOCK_RAW.rawValue), Int32(IPPROTO_UDP))
         try #require(number >= 0)
@@ -192,7 +204,13 @@ struct DNSListenerTests {
         try await withThrowingTaskGroup(of: Void.self) { group in
             group.addTask {
                 defer { port.finish() }
-                try await listener.run { port.yield($0) }
+                while true {
+                    do {
+                        return try await listener.run { port.yield($0) }
+                    } catch let error as IOError where error.errnoCode == EADDRINUSE {
+                        // The port that the kernel has chosen for UDP is taken for TCP.
+                    }
+                }
             }
             let bound = try #require(await ports.first { _ in true })
             try await body(UpstreamServer(address: address, port: bound))

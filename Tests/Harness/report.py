@@ -79,6 +79,9 @@ class Run:
         for test, texts in sorted(self.failures.items()):
             lines = "\n".join(texts).splitlines()
             print(f"== failed: {test}", *(line[:500] for line in lines[:40]), sep="\n    ")
+        if self.failures:
+            # A backtrace above may be longer than the end of the output that a reader is shown.
+            print("== all that failed", *sorted(self.failures), sep="\n    ")
         print(f"{self.passed} passed, {len(self.failures)} failed, {skipped} skipped")
 
 

@@ -58,7 +58,11 @@ struct DNSListener: Sendable {
                     IdleStateHandler(allTimeout: Self.idleTime),
                     IdleCloser()
                 )
-                return try NIOAsyncChannel<ByteBuffer, ByteBuffer>(wrappingChannelSynchronously: channel)
+                let connection = try NIOAsyncChannel<ByteBuffer, ByteBuffer>(wrappingChannelSynchronously: channel)
+                // A listener that ends never serves its last connections, and NIO requires that they outlive their
+                // channels, which `IdleCloser` then closes.
+                channel.closeFuture.whenComplete { _ in withExtendedLifetime(connection) {} }
+                return connection
             }
         }
     }
