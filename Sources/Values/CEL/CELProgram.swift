@@ -41,6 +41,7 @@ package struct CELProgram: Sendable {
         var literals = CELLiteralCheck(source: source)
         literals.check(self.expression)
         try Self.refuse(literals.issues)
+        if let fault = literals.fault { throw CELCompileError(issues: [], constantFault: fault) }
         self.regexes = literals.regexes
         self.functions = environment.functions
     }
@@ -49,6 +50,16 @@ package struct CELProgram: Sendable {
         guard !issues.isEmpty else { return }
         let ordered = issues.enumerated().sorted { ($0.element.offset, $0.offset) < ($1.element.offset, $1.offset) }
         throw CELCompileError(issues: ordered.prefix(Self.issuesMax).map(\.element.issue))
+    }
+
+    /// True if the expression refers to a variable of this name.
+    package func uses(_ variable: String) -> Bool {
+        var rest = [self.expression]
+        while let next = rest.popLast() {
+            if case .name(variable) = next.kind { return true }
+            rest += next.parts
+        }
+        return false
     }
 
     /// The estimated worst-case cost of an evaluation.

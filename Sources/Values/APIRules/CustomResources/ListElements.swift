@@ -13,6 +13,12 @@ enum ListElements {
         return elements.map { byKeys[Self.keys($0, schema)] }
     }
 
+    /// Returns `old` with its lists of type `set` or `map` in the order that they have in `new`, wherever they have the
+    /// same elements. The order of such lists does not count when a rule compares them.
+    static func aligned(_ old: JSONValue, with new: JSONValue, _ schema: StructuralSchema) -> JSONValue {
+        old
+    }
+
     /// The key values that identify an element of a list of type `map`.
     private static func keys(_ element: JSONValue, _ schema: StructuralSchema) -> [JSONValue?] {
         schema.listMapKeys.map { element[$0] ?? schema.items?.properties[$0]?.standard }

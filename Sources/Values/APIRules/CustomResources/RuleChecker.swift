@@ -7,6 +7,8 @@ internal import KubernetesAPI
 struct RuleChecker {
     private(set) var errors: [FieldError] = []
     private var costLeft = CELProgram.objectCostLimit
+    /// True once a cost limit was exceeded, after which no rule is evaluated.
+    private var isStopped = false
 
     /// Evaluates the CEL validation rules on a whole object.
     /// - Parameter old: the object before the change; nil where it is new.
@@ -21,10 +23,11 @@ struct RuleChecker {
         _ value: JSONValue,
         schema: StructuralSchema,
         at place: SchemaPlace,
-        old: JSONValue?
+        old: JSONValue?,
+        isUnchanged: Bool = false
     ) {
         guard schema.hasRules, value != .null else { return }
-        if !schema.programs.isEmpty { self.apply(schema, value: value, old: old, at: place) }
+        if !schema.programs.isEmpty { self.apply(schema, value: value, old: old, isUnchanged: isUnchanged, at: place) }
         switch value {
         case .null, .bool, .integer, .double, .string: break
         case .array(let elements):
@@ -47,6 +50,7 @@ struct RuleChecker {
         _ schema: StructuralSchema,
         value: JSONValue,
         old: JSONValue?,
+        isUnchanged: Bool,
         at place: SchemaPlace
     ) {
         let current = RuleValues.value(value, schema)
@@ -62,25 +66,25 @@ struct RuleChecker {
             self.costLeft -= min(outcome.cost, self.costLeft)
             switch outcome.result {
             case .success(.bool(true)): continue
-            case .success: self.refuse(rule, value: value, variables: variables, at: place)
+            case .success: self.refuse(rule, type: .string(schema.type), variables: variables, at: place)
             case .failure(.costLimitExceeded):
                 let text =
                     self.costLeft == 0
                     ? "validation failed due to running out of cost budget, no further validation rules will be run"
                     : "'\(rule.text)': no further validation rules will be run due to call cost exceeds limit for "
                         + "rule: \(rule.text)"
-                self.errors.append(.invalid(place.path, Self.shown(value), text))
+                self.errors.append(.invalid(place.path, .string(schema.type), text))
                 return
             case .failure(let error):
                 let text = "\(error) evaluating rule: \(rule.shown)"
-                self.errors.append(.invalid(place.path, Self.shown(value), text))
+                self.errors.append(.invalid(place.path, .string(schema.type), text))
             }
         }
     }
 
     private mutating func refuse(
         _ rule: SchemaRule,
-        value: JSONValue,
+        type: BadValue,
         variables: [String: CELValue],
         at place: SchemaPlace
     ) {
@@ -96,14 +100,9 @@ struct RuleChecker {
         switch rule.reason {
         case .required: self.errors.append(.required(path, text))
         case .forbidden: self.errors.append(.forbidden(path, text))
-        case .duplicate: self.errors.append(.duplicate(path, Self.shown(value)))
-        default: self.errors.append(.invalid(path, Self.shown(value), text))
+        case .duplicate: self.errors.append(.duplicate(path, type))
+        default: self.errors.append(.invalid(path, type, text))
         }
-    }
-
-    /// Values are shown by their type's name alone.
-    private static func shown(_ value: JSONValue) -> BadValue {
-        .string(SchemaTypes.name(of: value))
     }
 }
 

@@ -4,68 +4,88 @@ internal import KubernetesAPI
 
 /// Validation of a schema's `x-kubernetes-validations`.
 enum RuleDeclarations {
-    static func errors(_ json: JSONValue, _ path: FieldPath, isRoot: Bool) -> [FieldError] {
+    /// - Parameter list: the outermost list around the value whose elements cannot be paired with their old values.
+    static func errors(_ json: JSONValue, _ path: FieldPath, isRoot: Bool, within list: FieldPath?) -> [FieldError] {
         guard let rules = json["x-kubernetes-validations"]?.array, !rules.isEmpty else { return [] }
         let schema = StructuralSchema(json.withoutRules)
         let scope = SchemaRule.Scope(schema: schema, isResource: isRoot || schema.isEmbedded)
         let place = path.child("x-kubernetes-validations")
-        return rules.enumerated().flatMap { index, rule in
-            Self.errors(in: rule, at: place.index(index), scope: scope)
-        }
+        let errors = rules.enumerated().flatMap { Self.fieldErrors($1, at: place.index($0), schema: schema) }
+        guard errors.isEmpty else { return errors }
+        return rules.enumerated().flatMap { Self.expressionErrors($1, at: place.index($0), scope: scope, within: list) }
     }
 
-    private static func errors(in json: JSONValue, at path: FieldPath, scope: SchemaRule.Scope) -> [FieldError] {
+    /// Validates what needs no compilation.
+    private static func fieldErrors(_ json: JSONValue, at path: FieldPath, schema: StructuralSchema) -> [FieldError] {
+        func text(_ name: String) -> String { json[name]?.string ?? "" }
+        func isBlank(_ name: String) -> Bool { !text(name).isEmpty && SchemaRule.trimmed(text(name)).isEmpty }
+        func hasBreak(_ text: String) -> Bool { text.unicodeScalars.contains { $0 == "\n" || $0 == "\r" } }
         var errors: [FieldError] = []
-        let text = json["rule"]?.string ?? ""
-        if text.allSatisfy(\.isWhitespace) {
-            errors.append(.required(path.child("rule"), "rule is not specified"))
-        } else {
-            errors += Self.compile(text, wanted: .bool, json: json, at: path.child("rule"), scope: scope)
+        func refuse(_ name: String, _ detail: String) {
+            errors.append(.invalid(path.child(name), text(name), "\(name) \(detail)"))
         }
-        if let message = json["message"]?.string, !message.isEmpty {
-            if message.allSatisfy(\.isWhitespace) {
-                let detail = "message must be non-empty if specified"
-                errors.append(.invalid(path.child("message"), message, detail))
-            } else if message.contains("\n") {
-                errors.append(.invalid(path.child("message"), message, "message must not contain line breaks"))
-            }
-        } else if text.contains("\n"), json["messageExpression"] == nil {
+        let rule = SchemaRule.trimmed(text("rule"))
+        if rule.isEmpty {
+            errors.append(.required(path.child("rule"), "rule is not specified"))
+        } else if isBlank("message") {
+            refuse("message", "must be non-empty if specified")
+        } else if hasBreak(SchemaRule.trimmed(text("message"))) {
+            refuse("message", "must not contain line breaks")
+        } else if hasBreak(rule), text("message").isEmpty {
             errors.append(.required(path.child("message"), "message must be specified if rule contains line breaks"))
         }
-        if let expression = json["messageExpression"]?.string {
-            errors += Self.compile(
-                expression,
-                wanted: .string,
-                json: json,
-                at: path.child("messageExpression"),
-                scope: scope
-            )
+        if isBlank("messageExpression") {
+            let detail = "messageExpression must be non-empty if specified"
+            errors.append(.required(path.child("messageExpression"), detail))
         }
         if let reason = json["reason"]?.string, SchemaRule.reasons[reason] == nil {
             let supported = ["FieldValueDuplicate", "FieldValueForbidden", "FieldValueInvalid", "FieldValueRequired"]
             errors.append(.notSupported(path.child("reason"), reason, supported))
         }
-        if json["optionalOldSelf"]?.bool == true, !SchemaRule.names("oldSelf", in: text) {
-            let detail = "may not be set if oldSelf is not used in rule"
-            errors.append(.invalid(path.child("optionalOldSelf"), .bool(true), detail))
-        }
+        if isBlank("fieldPath") { refuse("fieldPath", "must be non-empty if specified") }
+        if hasBreak(text("fieldPath")) { refuse("fieldPath", "must not contain line breaks") }
+        if SchemaRule.path(text("fieldPath"), in: schema) == nil { refuse("fieldPath", "must be a valid path") }
         return errors
     }
 
-    private static func compile(
-        _ text: String,
-        wanted: CELType,
-        json: JSONValue,
+    private static func expressionErrors(
+        _ json: JSONValue,
         at path: FieldPath,
-        scope: SchemaRule.Scope
+        scope: SchemaRule.Scope,
+        within list: FieldPath?
     ) -> [FieldError] {
-        do throws(CELCompileError) {
-            let program = try SchemaRule.compile(text, json: json, scope: scope)
-            guard program.type != wanted else { return [] }
-            let noun = wanted == .bool ? "bool" : "string"
-            return [.invalid(path, text, "cel expression must evaluate to a \(noun)")]
-        } catch {
-            return [.invalid(path, text, "compilation failed: \(error)")]
+        var errors: [FieldError] = []
+        func compile(_ name: String, to type: CELType, subject: String, prefix: String = "") -> CELProgram? {
+            guard let text = json[name]?.string, !text.isEmpty else { return nil }
+            do throws(CELCompileError) {
+                let program = try SchemaRule.compile(text, json: json, scope: scope)
+                if program.type == type { return program }
+                errors.append(.invalid(path.child(name), text, "\(subject) must evaluate to a \(type)"))
+            } catch {
+                errors.append(.invalid(path.child(name), text, prefix + error.report))
+            }
+            return nil
         }
+        let rule = compile("rule", to: .bool, subject: "cel expression")
+        if rule != nil {
+            _ = compile("messageExpression", to: .string, subject: "messageExpression", prefix: "messageExpression ")
+        }
+        if let rule, rule.uses("oldSelf") {
+            guard let list else { return errors }
+            let detail = "oldSelf cannot be used on the uncorrelatable portion of the schema within \(list)"
+            errors.append(.invalid(path.child("rule"), rule.text, detail))
+        } else if let isOptional = json["optionalOldSelf"]?.bool {
+            let detail = "may not be set if oldSelf is not used in rule"
+            errors.append(.invalid(path.child("optionalOldSelf"), .bool(isOptional), detail))
+        }
+        return errors
+    }
+}
+
+extension SchemaRule {
+    /// Returns a text without its leading and trailing white space.
+    static func trimmed(_ text: String) -> String {
+        let rest = text.unicodeScalars.drop(while: \.properties.isWhitespace)
+        return rest.lastIndex { !$0.properties.isWhitespace }.map { String(rest[...$0]) } ?? ""
     }
 }

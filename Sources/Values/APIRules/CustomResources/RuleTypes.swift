@@ -1,22 +1,18 @@
 internal import CEL
-
-extension CELType {
-    /// The CEL type of a value in a custom resource.
-    init(_ schema: StructuralSchema, isResource: Bool = false) {
-        self = RuleTypes.type(schema, isResource: isResource || schema.isEmbedded)
-    }
-}
+internal import Documents
 
 /// The types of custom resources' values in expressions.
 enum RuleTypes {
-    static func type(_ schema: StructuralSchema, isResource: Bool) -> CELType {
+    /// Returns a value's type; nil if expressions cannot see the value, because its schema does not give a type.
+    /// - Parameter name: the name that the type has if it is a record.
+    static func type(_ schema: StructuralSchema, named name: String, isResource: Bool = false) -> CELType? {
         if schema.isIntOrString { return .dyn }
         switch schema.type {
         case "boolean": return .bool
         case "integer": return .int
         case "number": return .double
-        case "array": return .list(schema.items.map { CELType($0) } ?? .dyn)
-        case "object": return Self.object(schema, isResource: isResource)
+        case "array": return schema.items.flatMap { Self.type($0, named: "\(name).@idx") }.map { .list($0) }
+        case "object": return Self.object(schema, named: name, isResource: isResource || schema.isEmbedded)
         case "string":
             switch schema.rules.format {
             case "date", "date-time": return .timestamp
@@ -24,34 +20,40 @@ enum RuleTypes {
             case "byte": return .bytes
             default: return .string
             }
-        default: return .dyn
+        default: return nil
         }
     }
 
-    private static func object(_ schema: StructuralSchema, isResource: Bool) -> CELType {
-        switch schema.additional {
-        case .schema(let values): return .map(.string, CELType(values))
-        case .any: return .map(.string, .dyn)
-        case nil: break
+    private static func object(_ schema: StructuralSchema, named name: String, isResource: Bool) -> CELType? {
+        if case .schema(let values) = schema.additional {
+            return Self.type(values, named: "\(name).@elem").map { .map(.string, $0) }
         }
         // Expressions can access only declared properties, even if the object preserves unknown fields.
-        let identity = ObjectIdentifier(schema)
         return .object(
-            CELObjectType("object.\(identity.hashValue)") { name in
-                if isResource {
-                    switch name {
-                    case "apiVersion", "kind": return .string
-                    case "metadata": return .object(Self.metadata)
-                    default: break
-                    }
+            CELObjectType(name) { field in
+                let name = "\(name).\(field)"
+                if isResource, let property = Self.resourceProperties(schema)[field] {
+                    return Self.type(property, named: name)
                 }
-                return schema.properties.first { CELFieldName.spellings($0.key).contains(name) }.map {
-                    CELType($0.value)
-                }
+                return schema.properties.first { CELFieldName.spellings($0.key).contains(field) }
+                    .flatMap { Self.type($0.value, named: name) }
             }
         )
     }
 
-    /// The metadata fields that are visible to CEL expressions.
-    private static let metadata = CELObjectType("object.metadata", ["name": .string, "generateName": .string])
+    /// The schemas that take the place of a resource's own `apiVersion`, `kind` and `metadata`; none if it declares all
+    /// that expressions can see of them.
+    static func resourceProperties(_ schema: StructuralSchema) -> [String: StructuralSchema] {
+        let metadata = schema.properties["metadata"]?.properties
+        let texts = [
+            schema.properties["apiVersion"], schema.properties["kind"], metadata?["name"], metadata?["generateName"],
+        ]
+        if texts.allSatisfy({ $0?.type == "string" }) { return [:] }
+        return ["apiVersion": Self.text, "kind": Self.text, "metadata": Self.metadata]
+    }
+
+    private static let text = StructuralSchema(["type": "string"])
+    private static let metadata = StructuralSchema([
+        "type": "object", "properties": ["name": ["type": "string"], "generateName": ["type": "string"]],
+    ])
 }

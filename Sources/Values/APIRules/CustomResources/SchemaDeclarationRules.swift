@@ -13,7 +13,12 @@ struct SchemaDeclarationRules {
         return rules.errors
     }
 
-    private mutating func check(_ schema: JSONValue, _ path: FieldPath, isRoot: Bool = false) {
+    private mutating func check(
+        _ schema: JSONValue,
+        _ path: FieldPath,
+        isRoot: Bool = false,
+        within list: FieldPath? = nil
+    ) {
         let type = schema["type"]?.string ?? ""
         if !type.isEmpty, !Self.types.contains(type) {
             let supported = ["array", "boolean", "integer", "number", "object", "string"]
@@ -43,11 +48,13 @@ struct SchemaDeclarationRules {
             let text = "additionalProperties cannot be set to false"
             self.errors.append(.forbidden(path.child("additionalProperties"), text))
         }
-        self.errors += RuleDeclarations.errors(schema, path, isRoot: isRoot)
+        self.errors += RuleDeclarations.errors(schema, path, isRoot: isRoot, within: list)
         self.checkDefault(schema, path)
         self.checkListType(schema, path)
         self.checkMapType(schema, path)
-        for (place, child) in Self.children(schema, path) { self.check(child, place) }
+        let isUnpaired = schema["items"] != nil && schema["x-kubernetes-list-type"]?.string != "map"
+        let list = list ?? (isUnpaired ? path : nil)
+        for (place, child) in Self.children(schema, path) { self.check(child, place, within: list) }
     }
 
     private static let unsupported: [(String, String)] = [

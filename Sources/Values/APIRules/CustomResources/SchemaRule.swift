@@ -29,9 +29,9 @@ struct SchemaRule: Sendable {
         self.text = text
         self.message = json["message"]?.string ?? ""
         self.reason = Self.reasons[json["reason"]?.string ?? ""] ?? .invalid
-        self.fieldPath = json["fieldPath"]?.string ?? ""
+        self.fieldPath = Self.path(json["fieldPath"]?.string ?? "", in: scope.schema) ?? ""
         self.isOldOptional = json["optionalOldSelf"]?.bool ?? false
-        self.isTransition = Self.names("oldSelf", in: text)
+        self.isTransition = program.uses("oldSelf")
         self.program = program
         self.messageProgram = json["messageExpression"]?.string.flatMap {
             try? Self.compile($0, json: json, scope: scope)
@@ -43,14 +43,40 @@ struct SchemaRule: Sendable {
         "FieldValueForbidden": .forbidden, "FieldValueDuplicate": .duplicate,
     ]
 
-    /// True if an expression references a variable; parts of longer identifiers do not count.
-    static func names(_ variable: String, in text: String) -> Bool {
-        text.split { !($0.isLetter || $0.isNumber || $0 == "_") }.contains { $0 == variable }
+    /// Returns a `fieldPath` as errors show it, such as `.labels[app]`; nil unless it names a field of the schema.
+    static func path(_ text: String, in schema: StructuralSchema) -> String? {
+        var (rest, schema, path) = (Array(text.utf8)[...], schema, "")
+        while let mark = rest.popFirst() {
+            var name: [UInt8] = []
+            if mark == UInt8(ascii: ".") {
+                name = Array(rest.prefix { !".[]".utf8.contains($0) })
+                rest.removeFirst(name.count)
+            } else {
+                guard mark == UInt8(ascii: "["), rest.popFirst() == UInt8(ascii: "'") else { return nil }
+                while let byte = rest.popFirst(), byte != UInt8(ascii: "'") {
+                    guard byte == UInt8(ascii: "\\") else {
+                        name.append(byte)
+                        continue
+                    }
+                    let escapes = zip("abfnrtv'\\".utf8, "\u{7}\u{8}\u{C}\n\r\t\u{B}'\\".utf8)
+                    guard let letter = rest.popFirst(), let pair = escapes.first(where: { $0.0 == letter }) else {
+                        return nil
+                    }
+                    name.append(pair.1)
+                }
+                guard rest.popFirst() == UInt8(ascii: "]") else { return nil }
+            }
+            let key = String(decoding: name, as: UTF8.self)
+            guard !key.isEmpty, let inner = schema.member(key) else { return nil }
+            path += schema.properties[key] == nil ? "[\(key)]" : ".\(key)"
+            schema = inner
+        }
+        return path
     }
 
     /// The CEL environment for a rule's expressions.
     static func environment(_ json: JSONValue, _ scope: Scope) -> CELEnvironment {
-        let type = CELType(scope.schema, isResource: scope.isResource)
+        let type = RuleTypes.type(scope.schema, named: "selfType", isResource: scope.isResource) ?? .dyn
         let isOptional = json["optionalOldSelf"]?.bool ?? false
         let variables: [String: CELType] = ["self": type, "oldSelf": isOptional ? .optional(type) : type]
         return CELEnvironment.kubernetes.adding(variables)

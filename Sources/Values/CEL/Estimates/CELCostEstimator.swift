@@ -110,7 +110,7 @@ struct CELCostEstimator {
         return Node(cost: cost, type: type, place: self.step(from: operand.place, \.element))
     }
 
-    private func choose(if condition: UInt64, then first: Node, else second: Node) -> Node {
+    private mutating func choose(if condition: UInt64, then first: Node, else second: Node) -> Node {
         let size = self.size(first).union(self.size(second))
         return Node(cost: condition.plus(max(first.cost, second.cost)), type: first.type, size: size)
     }

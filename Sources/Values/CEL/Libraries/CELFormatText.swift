@@ -40,7 +40,7 @@ enum CELFormatText {
         return String(result)
     }
 
-    private static func clause(
+    static func clause(
         _ verb: Unicode.Scalar,
         precision: Int?,
         value: CELValue

@@ -1,8 +1,15 @@
-/// A CEL compilation error, listing all issues in the expression.
+/// The reasons why an expression cannot be compiled.
 package struct CELCompileError: Error, Equatable, CustomStringConvertible {
-    /// The issues in source order; never empty.
+    /// The errors, in the order of their positions.
     package var issues: [CELSyntaxError]
+    /// The error of a constant part of a well-typed expression, such as `int('x')`. It has no position.
+    package var constantFault: String?
 
-    /// The form in which cel-go, and so Kubernetes, shows them.
-    package var description: String { self.issues.map(\.description).joined(separator: "\n") }
+    /// The errors in cel-go's format.
+    package var description: String { self.constantFault ?? self.issues.map(\.description).joined(separator: "\n") }
+
+    /// The errors behind the name of the step that failed, as Kubernetes reports them.
+    package var report: String {
+        "\(self.constantFault == nil ? "compilation" : "program instantiation") failed: \(self)"
+    }
 }

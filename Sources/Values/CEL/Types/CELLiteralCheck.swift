@@ -4,6 +4,8 @@ struct CELLiteralCheck {
     let source: [Unicode.Scalar]
     private(set) var regexes: [String: LinearRegex] = [:]
     private(set) var issues: [(offset: Int, issue: CELSyntaxError)] = []
+    /// The first error that evaluating a constant gave.
+    private(set) var fault: String?
 
     init(source: [Unicode.Scalar]) {
         self.source = source
@@ -39,8 +41,22 @@ struct CELLiteralCheck {
 }
 
 extension CELExpression {
+    /// The value of a literal, or of a conversion of a constant, which cel-go computes before any evaluation.
+    var constant: Result<CELValue, CELEvaluationError>? {
+        switch self.kind {
+        case .literal(let value): return .success(value)
+        case .call(let name, nil, let arguments) where arguments.count == 1:
+            let conversions = [
+                "bool", "bytes", "double", "duration", "dyn", "int", "string", "timestamp", "type", "uint",
+            ]
+            guard conversions.contains(name), case .success(let value)? = arguments[0].constant else { return nil }
+            return Result { () throws(CELEvaluationError) in try CELOperators.call(name, [value]) }
+        default: return nil
+        }
+    }
+
     /// The direct subexpressions.
-    fileprivate var parts: [CELExpression] {
+    var parts: [CELExpression] {
         switch self.kind {
         case .literal, .name: []
         case .select(let operand, _, _), .has(let operand, _): [operand]

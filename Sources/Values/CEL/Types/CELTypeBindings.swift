@@ -47,6 +47,20 @@ final class CELTypeBindings {
         }
     }
 
+    /// Returns the less specific of two types that are assignable to each other.
+    static func general(_ one: CELType, _ other: CELType) -> CELType {
+        func covers(_ one: CELType, _ other: CELType) -> Bool {
+            switch (one, other) {
+            case (.dyn, _), (.parameter, _), (.type, .type): true
+            case (.list(let one), .list(let other)), (.optional(let one), .optional(let other)): covers(one, other)
+            case (.map(let key, let value), .map(let otherKey, let otherValue)):
+                covers(key, otherKey) && covers(value, otherValue)
+            default: one == other
+            }
+        }
+        return covers(one, other) ? one : other
+    }
+
     private static func takesNull(_ type: CELType) -> Bool {
         switch type {
         case .null, .timestamp, .duration, .object, .opaque, .optional: true

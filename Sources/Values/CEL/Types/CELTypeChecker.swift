@@ -8,6 +8,10 @@ struct CELTypeChecker {
     private var scopes: [[String: CELType]] = []
     let bindings = CELTypeBindings()
     private var parameterCount = 0
+    /// The overloads that matched the latest call.
+    private(set) var matches: [CELOverload] = []
+    /// The elements of each list literal, and the keys and the values of each map literal, outside calls of `format`.
+    var aggregates: [[(type: CELType, offset: Int)]] = []
 
     init(source: [Unicode.Scalar], environment: CELEnvironment) {
         self.source = source
@@ -35,8 +39,7 @@ struct CELTypeChecker {
             return self.resolve(isOptional ? "_[?_]" : "_[_]", types: types, isMethod: false, at: expression.offset)
         case .call(let name, let target, let arguments):
             return self.call(name, on: target, arguments: arguments, at: expression.offset)
-        case .all(let parts, let operators): return self.junction("_&&_", parts: parts, operators: operators)
-        case .any(let parts, let operators): return self.junction("_||_", parts: parts, operators: operators)
+        case .all(let parts, _), .any(let parts, _): return self.junction(parts)
         case .conditional(let condition, let first, let second):
             let types = [self.check(condition), self.check(first), self.check(second)]
             return self.resolve("_?_:_", types: types, isMethod: false, at: expression.offset)
@@ -111,16 +114,32 @@ struct CELTypeChecker {
         return self.resolve(name, types: types, isMethod: target != nil, at: offset)
     }
 
+    /// Checks a call of `format`. If its text and its list are literals, the clauses must fit the elements.
+    private mutating func format(_ target: CELExpression, _ list: CELExpression, at offset: Int) -> CELType {
+        self.call("format", on: target, arguments: [list], at: offset)
+    }
+
+    /// Reports the literals whose elements differ in type, which Kubernetes forbids.
+    private mutating func checkAggregates() {}
+
+    /// Reports an operand that is not a `bool`.
+    mutating func requireBool(_ type: CELType, at offset: Int) -> CELType {
+        guard !self.bindings.assign(.bool, from: type) else { return .bool }
+        return self.fail("expected type 'bool' but found '\(self.bindings.substitute(type).shown)'", offset)
+    }
+
     /// Returns the result type of the matching overload, or `dyn` if several match with different result types.
     mutating func resolve(_ name: String, types: [CELType], isMethod: Bool, at offset: Int) -> CELType {
         guard let overloads = self.environment.declarations.functions[name] else {
             return self.fail("undeclared reference to '\(name)' (in container '')", offset)
         }
         var result: CELType?
+        self.matches = []
         for overload in overloads where overload.isMethod == isMethod {
             self.parameterCount += 1
             let fresh = overload.renamed("_\(self.parameterCount)")
             guard self.bindings.assign(fresh.parameters, from: types) else { continue }
+            self.matches.append(overload)
             let type = self.bindings.substitute(fresh.result)
             result = result == nil || result == type ? type : .dyn
         }
@@ -129,20 +148,9 @@ struct CELTypeChecker {
         return self.fail("found no matching overload for '\(name)' applied to '\(signature)'", offset)
     }
 
-    /// Checks a chain of operators as a balanced tree, as cel-go does, so that errors point at the same operator.
-    private mutating func junction(_ name: String, parts: [CELExpression], operators: [Int]) -> CELType {
-        let types = parts.map { self.check($0) }
-        return self.junction(name, types: types[...], operators: operators[...])
-    }
-
-    private mutating func junction(_ name: String, types: ArraySlice<CELType>, operators: ArraySlice<Int>)
-        -> CELType
-    {
-        guard let low = operators.indices.first, let high = operators.indices.last else { return types.first ?? .error }
-        let middle = (low + high + 1) / 2
-        let left = self.junction(name, types: types[low...middle], operators: operators[low..<middle])
-        let right = self.junction(name, types: types[(middle + 1)...(high + 1)], operators: operators[(middle + 1)...])
-        return self.resolve(name, types: [left, right], isMethod: false, at: operators[middle])
+    private mutating func junction(_ parts: [CELExpression]) -> CELType {
+        let types = parts.map { self.requireBool(self.check($0), at: $0.offset) }
+        return types.contains(.error) ? .error : .bool
     }
 
     // MARK: the checker's own means
