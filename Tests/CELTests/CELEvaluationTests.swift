@@ -58,7 +58,8 @@ struct CELEvaluationTests {
         ("0u - 1u == 0u", "unsigned integer overflow"), ("1 + dyn(1u) == 2", "no such overload"),
         ("'a' < dyn(1)", "no such overload"), ("dyn(1) || false", "no such overload"),
         ("[1, 0].all(x, 1 / x == 1)", "division by zero"), ("false || 1 / 0 == 1", "division by zero"),
-        ("int('x') == 1", "strconv.ParseInt: parsing \"x\": invalid syntax"), ("int(1e30) == 1", "integer overflow"),
+        ("int(self.name) == 1", "type conversion error from 'string' to 'int'"),
+        ("int(1e30 + 1.0) == 1", "integer overflow"),
         ("'abc'.charAt(4) == ''", "index out of range: 4"),
         ("'abc'.substring(2, 1) == ''", "invalid substring range. start: 2, end: 1"),
     ])

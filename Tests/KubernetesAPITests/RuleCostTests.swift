@@ -55,8 +55,8 @@ struct RuleCostTests {
         (map(#"{"type":"integer"}"#), "oldSelf.size() == self.size()", 5),
         (map(text("date-time")), "self[\"a\"] == self[\"b\"]", 8),
         (#"{"type":"string","enum":["A","B","C","LongValue"]}"#, "self.contains('A')", 2),
-        (text(max: 48), "cidr(self) == cidr(self).masked()", 6), (text(max: 10), "ip(self) == ip('::1')", 4),
-        (text(max: 10), "quantity(self) == quantity('5')", 4), (text(max: 10), "url(self) == url('https://a')", 7),
+        (text(max: 48), "cidr(self) == cidr(self).masked()", 44), (text(max: 10), "ip(self) == ip('::1')", 7),
+        (text(max: 10), "quantity(self) == quantity('5')", 7), (text(max: 10), "url(self) == url('https://a')", 7),
         (text(max: 10), "format.dns1123Label() == format.uri()", 9),
         (text(max: 10), "format.uri().validate(self).hasValue()", 131),
         (

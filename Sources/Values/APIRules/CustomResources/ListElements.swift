@@ -16,7 +16,23 @@ enum ListElements {
     /// Returns `old` with its lists of type `set` or `map` in the order that they have in `new`, wherever they have the
     /// same elements. The order of such lists does not count when a rule compares them.
     static func aligned(_ old: JSONValue, with new: JSONValue, _ schema: StructuralSchema) -> JSONValue {
-        old
+        guard old != new else { return old }
+        switch (old, new) {
+        case (.object(let members), .object):
+            let pairs = members.members.map { member -> (String, JSONValue) in
+                guard let inner = schema.member(member.key), let value = new[member.key] else {
+                    return (member.key, member.value)
+                }
+                return (member.key, Self.aligned(member.value, with: value, inner))
+            }
+            return .object(JSONObject(pairs))
+        case (.array(let olds), .array(let news)) where olds.count == news.count:
+            if schema.listType == "set" { return Set(olds) == Set(news) ? new : old }
+            let paired = schema.listType == "map" ? Self.olds(of: news, from: old, schema).compactMap(\.self) : olds
+            guard let items = schema.items, Set(paired) == Set(olds), paired.count == olds.count else { return old }
+            return .array(zip(paired, news).map { Self.aligned($0, with: $1, items) })
+        default: return old
+        }
     }
 
     /// The key values that identify an element of a list of type `map`.

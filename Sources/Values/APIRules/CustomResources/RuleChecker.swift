@@ -5,6 +5,9 @@ internal import KubernetesAPI
 
 /// Evaluates a custom resource's CEL validation rules, within the cost budget for one object.
 struct RuleChecker {
+    /// The longest result of a `messageExpression` that is shown (`MaxEvaluatedMessageExpressionSizeBytes`).
+    private static let messageBytesMax = 5 * 1_024
+
     private(set) var errors: [FieldError] = []
     private var costLeft = CELProgram.objectCostLimit
     /// True once a cost limit was exceeded, after which no rule is evaluated.
@@ -19,6 +22,7 @@ struct RuleChecker {
         return checker.errors
     }
 
+    /// - Parameter isUnchanged: true inside a value that equals its old one, even if `old` is not known.
     private mutating func check(
         _ value: JSONValue,
         schema: StructuralSchema,
@@ -26,7 +30,9 @@ struct RuleChecker {
         old: JSONValue?,
         isUnchanged: Bool = false
     ) {
-        guard schema.hasRules, value != .null else { return }
+        guard schema.hasRules, value != .null, !self.isStopped else { return }
+        let old = old == .null ? nil : old
+        let isUnchanged = isUnchanged || old == value
         if !schema.programs.isEmpty { self.apply(schema, value: value, old: old, isUnchanged: isUnchanged, at: place) }
         switch value {
         case .null, .bool, .integer, .double, .string: break
@@ -34,14 +40,14 @@ struct RuleChecker {
             guard let items = schema.items, items.hasRules else { return }
             let olds = ListElements.olds(of: elements, from: old, schema)
             for (index, element) in elements.enumerated() {
-                self.check(element, schema: items, at: place.index(index), old: olds[index])
+                self.check(element, schema: items, at: place.index(index), old: olds[index], isUnchanged: isUnchanged)
             }
         case .object(let object):
-            let isMap = schema.additional != nil
+            let isMap = schema.additional != nil && schema.properties.isEmpty
             for member in object.members.sorted(by: { $0.key < $1.key }) {
                 guard let inner = schema.member(member.key) else { continue }
                 let innerPlace = isMap ? place.key(member.key) : place.child(member.key)
-                self.check(member.value, schema: inner, at: innerPlace, old: old?[member.key])
+                self.check(member.value, schema: inner, at: innerPlace, old: old?[member.key], isUnchanged: isUnchanged)
             }
         }
     }
@@ -54,31 +60,48 @@ struct RuleChecker {
         at place: SchemaPlace
     ) {
         let current = RuleValues.value(value, schema)
-        let before = old.map { RuleValues.value($0, schema) }
-        for rule in schema.programs {
+        let before = old.map { RuleValues.value(ListElements.aligned($0, with: value, schema), schema) }
+        for rule in schema.programs where !self.isStopped {
             // A transition rule needs an old value to compare with.
             if rule.isTransition, before == nil, !rule.isOldOptional { continue }
             // Ratcheting: an unchanged value is accepted, because the rule may be newer than the value.
-            if !rule.isTransition, let old, old == value { continue }
+            if !rule.isTransition, isUnchanged { continue }
             var variables = ["self": current]
             variables["oldSelf"] = rule.isOldOptional ? .optional(before) : before
-            let outcome = rule.program.evaluate(variables, costLimit: min(self.costLeft, CELProgram.callCostLimit))
-            self.costLeft -= min(outcome.cost, self.costLeft)
-            switch outcome.result {
-            case .success(.bool(true)): continue
-            case .success: self.refuse(rule, type: .string(schema.type), variables: variables, at: place)
-            case .failure(.costLimitExceeded):
-                let text =
-                    self.costLeft == 0
-                    ? "validation failed due to running out of cost budget, no further validation rules will be run"
-                    : "'\(rule.text)': no further validation rules will be run due to call cost exceeds limit for "
-                        + "rule: \(rule.text)"
-                self.errors.append(.invalid(place.path, .string(schema.type), text))
-                return
-            case .failure(let error):
-                let text = "\(error) evaluating rule: \(rule.shown)"
-                self.errors.append(.invalid(place.path, .string(schema.type), text))
+            let text: String
+            switch rule.program.map({ self.evaluate($0, variables) }) {
+            case .success(.success(.bool(true))): continue
+            case .success(.success):
+                self.refuse(rule, type: .string(schema.type), variables: variables, at: place)
+                continue
+            case .success(.failure(let error)): text = self.text(of: error, in: rule)
+            case .failure(let error): text = "rule compile error: \(error.report)"
             }
+            self.errors.append(.invalid(place.path, .string(schema.type), text))
+        }
+    }
+
+    private mutating func evaluate(
+        _ program: CELProgram,
+        _ variables: [String: CELValue]
+    ) -> Result<CELValue, CELEvaluationError> {
+        let outcome = program.evaluate(variables, costLimit: min(self.costLeft, CELProgram.callCostLimit))
+        self.costLeft -= min(outcome.cost, self.costLeft)
+        self.isStopped = outcome.result == .failure(.costLimitExceeded)
+        return outcome.result
+    }
+
+    private func text(of error: CELEvaluationError, in rule: SchemaRule) -> String {
+        let name = rule.message.isEmpty ? rule.text : rule.message
+        return switch error {
+        case .costLimitExceeded where self.costLeft == 0:
+            "validation failed due to running out of cost budget, no further validation rules will be run"
+        case .costLimitExceeded:
+            "'\(error)': no further validation rules will be run due to call cost exceeds limit for rule: \(name)"
+        case .noSuchOverload:
+            "'\(error)': call arguments did not match a supported operator, function or macro signature for rule: "
+                + name
+        default: "\(error) evaluating rule: \(name)"
         }
     }
 
@@ -88,13 +111,10 @@ struct RuleChecker {
         variables: [String: CELValue],
         at place: SchemaPlace
     ) {
-        var text = rule.shown
-        if let program = rule.messageProgram {
-            let outcome = program.evaluate(variables, costLimit: min(self.costLeft, CELProgram.callCostLimit))
-            self.costLeft -= min(outcome.cost, self.costLeft)
-            if case .success(.string(let message)) = outcome.result, !message.isEmpty, !message.contains("\n") {
-                text = message
-            }
+        var text = rule.message.isEmpty ? "failed rule: \(rule.text)" : rule.message
+        if let program = rule.messageProgram, case .success(.string(let made)) = self.evaluate(program, variables) {
+            let message = SchemaRule.trimmed(made)
+            if (1...Self.messageBytesMax).contains(message.utf8.count), !message.contains("\n") { text = message }
         }
         let path = place.appending(rule.fieldPath)
         switch rule.reason {
@@ -103,13 +123,6 @@ struct RuleChecker {
         case .duplicate: self.errors.append(.duplicate(path, type))
         default: self.errors.append(.invalid(path, type, text))
         }
-    }
-}
-
-extension SchemaRule {
-    /// The error text: the rule's `message`, or else the rule itself.
-    var shown: String {
-        self.message.isEmpty ? "failed rule: \(self.text.drop { $0.isWhitespace })" : self.message
     }
 }
 
@@ -128,10 +141,13 @@ extension RuleChecker {
             case .string(let text): return Self.text(text, schema)
             case .array(let elements): return .list(elements.map { Self.value($0, schema?.items) })
             case .object(let object):
-                let isMap = schema?.additional != nil || schema == nil
-                let entries = object.members.sorted { $0.key < $1.key }.flatMap { member in
+                let entries = object.members.sorted { $0.key < $1.key }.flatMap { member -> [(String, CELValue)] in
                     let value = Self.value(member.value, schema?.member(member.key))
-                    return (isMap ? [member.key] : CELFieldName.spellings(member.key)).map { ($0, value) }
+                    guard schema?.properties[member.key] != nil else { return [(member.key, value)] }
+                    // A null property is absent. One whose name cannot be escaped still counts in comparisons.
+                    guard member.value != .null else { return [] }
+                    let names = CELFieldName.spellings(member.key)
+                    return (names.isEmpty ? [member.key] : names).map { ($0, value) }
                 }
                 return .map(CELMap(entries))
             }

@@ -21,7 +21,7 @@ struct SchemaBounds {
     init?(_ schema: StructuralSchema, isResource: Bool = false) {
         let rules = schema.rules
         if schema.isIntOrString {
-            self.init(size: Self.textMax(rules), bytesMin: 1)
+            self.init(size: Self.contentMax, bytesMin: 1)
             return
         }
         switch schema.type {
@@ -74,17 +74,13 @@ struct SchemaBounds {
         var fields: [String: CELBounds] = [:]
         // Count the braces and, for each required property, its quoted name, a colon and a comma.
         var bytes: UInt64 = 2
-        for (name, property) in schema.properties {
+        var properties = isResource ? RuleTypes.resourceProperties(schema) : [:]
+        for (name, property) in schema.properties where properties[name] == nil { properties[name] = property }
+        for (name, property) in properties {
             guard let value = SchemaBounds(property, isResource: property.isEmbedded) else { continue }
             for name in CELFieldName.spellings(name) { fields[name] = value.bounds }
             guard schema.rules.required.contains(name), property.standard == nil else { continue }
             bytes += UInt64(name.utf8.count) + value.bytesMin + 4
-        }
-        if isResource {
-            let text = CELBounds(sizeMax: Self.contentMax)
-            fields["apiVersion"] = text
-            fields["kind"] = text
-            fields["metadata"] = CELBounds(sizeMax: 0, fields: ["name": text, "generateName": text])
         }
         self.init(CELBounds(sizeMax: 0, fields: fields), bytesMin: bytes)
     }

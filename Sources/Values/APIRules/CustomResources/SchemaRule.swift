@@ -18,20 +18,20 @@ struct SchemaRule: Sendable {
     /// True for a transition rule, which uses `oldSelf`. Without an old value it is skipped, unless `isOldOptional`.
     let isTransition: Bool
     let isOldOptional: Bool
-    let program: CELProgram
+    /// The rule's program. A stored rule may have stopped compiling, and must not be skipped in silence then.
+    let program: Result<CELProgram, CELCompileError>
     let messageProgram: CELProgram?
 
-    /// Compiles a rule; nil if it is invalid, which the validation of the CRD reports.
+    /// Compiles a rule; nil if it has no expression.
     init?(_ json: JSONValue, _ scope: Scope) {
-        guard let text = json["rule"]?.string, let program = try? Self.compile(text, json: json, scope: scope) else {
-            return nil
-        }
-        self.text = text
-        self.message = json["message"]?.string ?? ""
+        guard let text = json["rule"]?.string, !text.isEmpty else { return nil }
+        let program = Result { () throws(CELCompileError) in try Self.compile(text, json: json, scope: scope) }
+        self.text = Self.trimmed(text)
+        self.message = Self.trimmed(json["message"]?.string ?? "")
         self.reason = Self.reasons[json["reason"]?.string ?? ""] ?? .invalid
         self.fieldPath = Self.path(json["fieldPath"]?.string ?? "", in: scope.schema) ?? ""
         self.isOldOptional = json["optionalOldSelf"]?.bool ?? false
-        self.isTransition = program.uses("oldSelf")
+        self.isTransition = (try? program.get())?.uses("oldSelf") ?? false
         self.program = program
         self.messageProgram = json["messageExpression"]?.string.flatMap {
             try? Self.compile($0, json: json, scope: scope)

@@ -37,6 +37,10 @@ extension CELCostEstimator {
         let types = arguments.map { self.checker.bindings.substitute($0.type) }
         guard let first = arguments.first, let last = arguments.last else { return (1, nil) }
         let (left, right) = (self.size(first), self.size(last))
+        // An operand of type `dyn` matches several overloads, of which the most expensive counts.
+        let operands = self.checker.matches.compactMap(\.parameters.first)
+        let isText = operands.contains { $0 == .string || $0 == .bytes }
+        let least: UInt64 = operands.allSatisfy { $0 == .string || $0 == .bytes } ? 0 : 1
         switch name {
         case "_==_", "_!=_":
             // Kubernetes has special estimates for comparing its own types, but only for `==`.
@@ -44,22 +48,18 @@ extension CELCostEstimator {
                 return (Self.comparison(type, last), nil)
             }
             return (Self.comparison(left, right), nil)
-        case "_<_", "_<=_", "_>_", "_>=_":
-            let isWalked = types.contains { $0 == .string || $0 == .bytes || $0 == .dyn }
-            return (isWalked ? Self.comparison(left, right) : 1, nil)
+        case "_<_", "_<=_", "_>_", "_>=_": return (max(isText ? Self.comparison(left, right) : 0, least), nil)
         case "@in":
             if case .map = types.last { return (1, nil) }
             return (max(right.cost(1), types.last == .dyn ? 1 : 0), nil)
-        case "_+_":
-            guard types.contains(where: { $0 == .string || $0 == .bytes || $0 == .dyn }) else {
-                if case .list = types.first { return (1, left + right) }
-                return (1, nil)
-            }
-            return ((left + right).cost(Self.tenth), left + right)
-        case "bytes" where types.first == .string:
-            return (left.cost(Self.tenth), CELSizeEstimate(min: left.min, max: left.max.times(4)))
-        case "string" where types.first == .bytes:
-            return (left.cost(Self.tenth), CELSizeEstimate(min: left.min / 4, max: left.max))
+        case "_+_" where isText: return (max((left + right).cost(Self.tenth), least), left + right)
+        case "_+_" where operands.contains(.list(.parameter("A"))): return (1, left + right)
+        case "bytes" where operands.contains(.string):
+            return (max(left.cost(Self.tenth), types.first == .dyn ? 1 : 0), .init(min: left.min, max: left.max &* 4))
+        case "string" where operands.contains(.bytes):
+            return (max(left.cost(Self.tenth), least), CELSizeEstimate(min: left.min / 4, max: left.max))
+        case "ip", "isIP", "cidr", "isCIDR", "quantity", "isQuantity": return (left.cost(Self.tenth), nil)
+        case "ip.isCanonical": return (left.cost(2 * Self.tenth), nil)
         case "strings.quote":
             let size = CELSizeEstimate(min: left.min.plus(2), max: left.max.times(2).plus(2))
             return (left.cost(Self.tenth), size)
@@ -116,7 +116,7 @@ extension CELCostEstimator {
         case "containsIP", "containsCIDR":
             // The cost of comparing two 16-byte addresses, and for a network its mask too.
             let compared: UInt64 = name == "containsIP" ? 4 : 7
-            let isText = arguments.first.map { self.checker.bindings.substitute($0.type) == .string } ?? false
+            let isText = self.checker.matches.contains { $0.parameters.last == .string }
             return (isText ? compared.plus(argument.cost(Self.tenth)) : compared, nil)
         case "validate":
             let regex = CELSizeEstimate.exactly(Self.formatRegexSizeMax).cost(Self.quarter)
@@ -181,7 +181,8 @@ extension CELCostEstimator {
 
     private func joined(_ list: Node, _ arguments: [Node]) -> CELSizeEstimate {
         let count = self.librarySize(list)
-        let texts = count * self.elementSize(list)
+        let isDynamic = self.checker.bindings.substitute(list.type) == .dyn
+        let texts = isDynamic ? .exactly(0) : count * self.elementSize(list)
         guard let separator = arguments.first else { return texts }
         let gaps = CELSizeEstimate(min: max(count.min, 1) - 1, max: max(count.max, 1) - 1)
         return texts + self.librarySize(separator) * gaps

@@ -46,7 +46,7 @@ struct CELCostEstimator {
         case .call(let name, let target, let arguments):
             let targetNode = target.map { self.estimate($0) }
             return self.call(name, on: targetNode, arguments: arguments.map { self.estimate($0) })
-        case .all(let parts, _), .any(let parts, _):
+        case .all(let parts), .any(let parts):
             return Node(cost: parts.reduce(0) { $0.plus(self.estimate($1).cost) }, type: .bool)
         case .conditional(let condition, let first, let second):
             return self.choose(
@@ -71,7 +71,7 @@ struct CELCostEstimator {
             case .double: (.double, 1)
             case .string(let text): (.string, UInt64(text.unicodeScalars.count))
             case .bytes(let bytes): (.bytes, UInt64(bytes.count))
-            case .null: (.null, nil)
+            case .null: (.null, 1)
             default: (.dyn, nil)
             }
         return Node(cost: 0, type: type, size: size.map { .exactly($0) }, literal: value)
@@ -107,12 +107,14 @@ struct CELCostEstimator {
         let name = isOptional ? "_[?_]" : "_[_]"
         let type = self.checker.resolve(name, types: [operand.type, index.type], isMethod: false, at: 0)
         guard !isOptional else { return Node(cost: cost, type: type) }
+        if case .optional = self.checker.bindings.substitute(operand.type) { return Node(cost: cost, type: type) }
         return Node(cost: cost, type: type, place: self.step(from: operand.place, \.element))
     }
 
     private mutating func choose(if condition: UInt64, then first: Node, else second: Node) -> Node {
         let size = self.size(first).union(self.size(second))
-        return Node(cost: condition.plus(max(first.cost, second.cost)), type: first.type, size: size)
+        let type = self.checker.resolve("_?_:_", types: [.bool, first.type, second.type], isMethod: false, at: 0)
+        return Node(cost: condition.plus(max(first.cost, second.cost)), type: type, size: size)
     }
 
     private mutating func list(_ entries: [CELEntry]) -> Node {
@@ -163,6 +165,9 @@ struct CELCostEstimator {
     }
 
     private func variables(_ names: [String], of range: Node) -> [String: Node] {
+        guard self.checker.bindings.substitute(range.type) != .dyn else {
+            return Dictionary(uniqueKeysWithValues: names.map { ($0, Node(cost: 1, type: .dyn)) })
+        }
         let parts = self.parts(of: range.type)
         let elements = self.step(from: range.place, \.element)
         let keys = parts.isList ? Place.lost : self.step(from: range.place, \.key)

@@ -36,7 +36,7 @@ enum CELArithmetic {
         case (.duration(let one), "_-_", .duration(let other)):
             return .duration(try Self.sum(one.nanoseconds.subtractingReportingOverflow(other.nanoseconds)))
         case (.timestamp(let one), "_-_", .timestamp(let other)):
-            guard let distance = one.distance(from: other) else { throw .durationOverflow }
+            guard let distance = one.distance(from: other) else { throw .integerOverflow }
             return .duration(distance)
         case (.timestamp(let one), "_+_", .duration(let other)), (.duration(let other), "_+_", .timestamp(let one)):
             guard let sum = one.advanced(by: other) else { throw .timestampOverflow }
@@ -53,7 +53,7 @@ enum CELArithmetic {
     private static func sum(
         _ sum: (partialValue: Int64, overflow: Bool)
     ) throws(CELEvaluationError) -> CELDuration {
-        guard !sum.overflow else { throw .durationOverflow }
+        guard !sum.overflow else { throw .integerOverflow }
         return CELDuration(nanoseconds: sum.partialValue)
     }
 

@@ -8,8 +8,9 @@ enum CELConversions {
         case "uint": return .uint(try Self.uint(value))
         case "double": return .double(try Self.double(value))
         case "string":
-            guard let text = value.text else { throw .noSuchOverload }
-            return .string(text)
+            if let text = value.text { return .string(text) }
+            guard case .bytes = value else { throw .noSuchOverload }
+            throw .message("invalid UTF-8 in bytes, cannot convert to string")
         case "bytes":
             if case .bytes = value { return value }
             guard case .string(let text) = value else { throw .noSuchOverload }
@@ -19,11 +20,15 @@ enum CELConversions {
             guard case .string(let text) = value else { throw .noSuchOverload }
             if ["1", "t", "T", "TRUE", "true", "True"].contains(text) { return .bool(true) }
             if ["0", "f", "F", "FALSE", "false", "False"].contains(text) { return .bool(false) }
-            throw .message("strconv.ParseBool: parsing \"\(text)\": invalid syntax")
+            throw Self.refusal(value, to: "bool")
         case "timestamp": return .timestamp(try Self.timestamp(value))
         case "duration": return .duration(try Self.duration(value))
         default: throw .noSuchOverload
         }
+    }
+
+    private static func refusal(_ value: CELValue, to type: String) -> CELEvaluationError {
+        .message("type conversion error from '\(value.typeName)' to '\(type)'")
     }
 
     private static func timestamp(_ value: CELValue) throws(CELEvaluationError) -> CELTimestamp {
@@ -33,10 +38,7 @@ enum CELConversions {
             guard let timestamp = CELTimestamp(seconds: seconds) else { throw .timestampOverflow }
             return timestamp
         case .string(let text):
-            guard let timestamp = CELTimestamp(text) else {
-                let form = "2006-01-02T15:04:05Z07:00"
-                throw .message("parsing time \"\(text)\" as \"\(form)\": cannot parse \"\(text)\" as \"2006\"")
-            }
+            guard let timestamp = CELTimestamp(text) else { throw Self.refusal(value, to: "google.protobuf.Timestamp") }
             return timestamp
         default: throw .noSuchOverload
         }
@@ -45,13 +47,10 @@ enum CELConversions {
     private static func duration(_ value: CELValue) throws(CELEvaluationError) -> CELDuration {
         switch value {
         case .duration(let duration): return duration
-        case .int(let nanoseconds): return CELDuration(nanoseconds: nanoseconds)
+        case .int: throw Self.refusal(value, to: "google.protobuf.Duration")
         case .string(let text):
-            do throws(DurationText.ParseError) {
-                return CELDuration(nanoseconds: try DurationText.parse(text))
-            } catch {
-                throw .message(error.message)
-            }
+            guard let duration = CELDuration(text) else { throw Self.refusal(value, to: "google.protobuf.Duration") }
+            return duration
         default: throw .noSuchOverload
         }
     }
@@ -69,10 +68,8 @@ enum CELConversions {
             guard value > -0x1p63, value < 0x1p63 else { throw .integerOverflow }
             return Int64(value)
         case .string(let text):
-            guard let value = Int64(text) else {
-                throw .message("strconv.ParseInt: parsing \"\(text)\": invalid syntax")
-            }
-            return value
+            guard let whole = Int64(text) else { throw Self.refusal(value, to: "int") }
+            return whole
         default: throw .noSuchOverload
         }
     }
@@ -87,10 +84,10 @@ enum CELConversions {
             guard value >= 0, value < 0x1p64 else { throw .unsignedIntegerOverflow }
             return UInt64(value)
         case .string(let text):
-            guard text.utf8.first.map({ $0 != 0x2B }) == true, let value = UInt64(text) else {
-                throw .message("strconv.ParseUint: parsing \"\(text)\": invalid syntax")
+            guard text.utf8.first.map({ $0 != 0x2B && $0 != 0x2D }) == true, let whole = UInt64(text) else {
+                throw Self.refusal(value, to: "uint")
             }
-            return value
+            return whole
         default: throw .noSuchOverload
         }
     }
@@ -101,10 +98,12 @@ enum CELConversions {
         case .int(let value): return Double(value)
         case .uint(let value): return Double(value)
         case .string(let text):
-            guard let value = Double(text) else {
-                throw .message("strconv.ParseFloat: parsing \"\(text)\": invalid syntax")
+            // A number that is too large is an error, unlike an infinity that is spelled out.
+            guard let number = Double(text), number.isFinite || !text.utf8.contains(where: (0x30...0x39).contains)
+            else {
+                throw Self.refusal(value, to: "double")
             }
-            return value
+            return number
         default: throw .noSuchOverload
         }
     }
@@ -118,13 +117,29 @@ extension CELValue {
         case .int(let value): String(value)
         case .uint(let value): String(value)
         case .bool(let value): value ? "true" : "false"
-        case .double(let value):
-            Int64(exactly: value).flatMap { $0.magnitude < 1_000_000 ? String($0) : nil } ?? "\(value)"
+        case .double(let value): Self.text(value)
         case .bytes(let bytes): String(validating: bytes, as: UTF8.self)
         case .timestamp(let timestamp): timestamp.text
         case .duration(let duration): duration.text
         case .object(let object): object.text
         default: nil
         }
+    }
+
+    /// Go's `%g`: the fewest digits that identify the number, with an exponent below 0.0001 and from a million on.
+    private static func text(_ number: Double) -> String {
+        guard number.isFinite else { return number.isNaN ? "NaN" : number < 0 ? "-Inf" : "+Inf" }
+        let sign = number.sign == .minus ? "-" : ""
+        let shortest = Array(number.magnitude.description.utf8)
+        guard !shortest.contains(UInt8(ascii: "e")), let point = shortest.firstIndex(of: UInt8(ascii: ".")) else {
+            return number.description
+        }
+        guard number.magnitude >= 1e6 else {
+            return number == number.rounded() ? "\(sign)\(Int(abs(number)))" : "\(number)"
+        }
+        var digits = shortest.filter { $0 != UInt8(ascii: ".") }
+        while digits.last == UInt8(ascii: "0") { digits.removeLast() }
+        if digits.count > 1 { digits.insert(UInt8(ascii: "."), at: 1) }
+        return "\(sign)\(String(decoding: digits, as: UTF8.self))e+\(point <= 10 ? "0" : "")\(point - 1)"
     }
 }

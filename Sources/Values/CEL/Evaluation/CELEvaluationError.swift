@@ -9,7 +9,6 @@ package enum CELEvaluationError: Error, Equatable, CustomStringConvertible {
     case integerOverflow
     case unsignedIntegerOverflow
     case timestampOverflow
-    case durationOverflow
     /// A function's error message about its arguments.
     case message(String)
     /// The cost limit was exceeded. No operator suppresses this error.
@@ -29,7 +28,6 @@ package enum CELEvaluationError: Error, Equatable, CustomStringConvertible {
         case .integerOverflow: "integer overflow"
         case .unsignedIntegerOverflow: "unsigned integer overflow"
         case .timestampOverflow: "timestamp overflow"
-        case .durationOverflow: "duration overflow"
         case .message(let text): text
         case .costLimitExceeded: "operation cancelled: actual cost limit exceeded"
         case .suspended: "evaluation suspended"

@@ -46,7 +46,10 @@ extension CELEvaluator {
             guard let element else { throw .noSuchKey(index.text ?? "?") }
             return element
         case .list(let elements):
-            guard case .int(let position)? = CELKey(index).map(\.wholeNumber) ?? nil else { throw .noSuchOverload }
+            guard index.isNumber else { throw .message("unsupported index type '\(index.typeName)' in list") }
+            guard case .int(let position)? = CELKey(index)?.wholeNumber else {
+                throw .message("unsupported index value \(index.text ?? "?") in list")
+            }
             let element = Int(exactly: position).flatMap { elements.indices.contains($0) ? elements[$0] : nil }
             if isOptional { return .optional(element) }
             guard let element else { throw .indexOutOfBounds(position) }

@@ -7,8 +7,13 @@ extension CELEvaluator {
     ) throws(CELEvaluationError) -> CELValue {
         var arguments: [CELValue] = []
         if let target { arguments.append(try self.evaluate(target)) }
+        // `a.or(b)` and `a.orValue(b)` cost nothing of their own, and evaluate `b` only if `a` is empty.
+        if name == "or" || name == "orValue", case .optional(let held)? = arguments.first, let other = expressions.first
+        {
+            guard let held else { return try self.evaluate(other) }
+            return name == "or" ? .optional(held) : held
+        }
         for expression in expressions { arguments.append(try self.evaluate(expression)) }
-        if let short = try self.optionalChoice(name, arguments) { return short }
         // The hidden cost comes first, because it refuses values that are too large even to be measured.
         let left = self.costLimit - self.cost
         try self.spend(CELCosts.hiddenCost(of: name, isMethod: target != nil, arguments, left: left))
@@ -35,18 +40,6 @@ extension CELEvaluator {
         }
         if let function = self.program.functions[name] { return try function(arguments) }
         return try CELOperators.call(name, arguments)
-    }
-
-    /// `a.or(b)` and `a.orValue(b)`, which cost nothing of their own.
-    private func optionalChoice(
-        _ name: String,
-        _ arguments: [CELValue]
-    ) throws(CELEvaluationError) -> CELValue? {
-        guard name == "or" || name == "orValue", arguments.count == 2, case .optional(let held) = arguments[0] else {
-            return nil
-        }
-        guard name == "or" else { return held ?? arguments[1] }
-        return held == nil ? arguments[1] : arguments[0]
     }
 }
 

@@ -37,8 +37,8 @@ struct CELEvaluator {
             if !index.isAttribute { try self.spend(1) }
             return try Self.element(at: position, of: value, isOptional: isOptional)
         case .call(let name, let target, let arguments): return try self.call(name, on: target, arguments: arguments)
-        case .all(let parts, _): return try self.junction(parts, decisive: false)
-        case .any(let parts, _): return try self.junction(parts, decisive: true)
+        case .all(let parts): return try self.junction(parts, decisive: false)
+        case .any(let parts): return try self.junction(parts, decisive: true)
         case .conditional(let condition, let first, let second):
             guard case .bool(let isTrue) = try self.evaluate(condition) else { throw .noSuchOverload }
             return try self.evaluate(isTrue ? first : second)

@@ -59,6 +59,7 @@ enum CELOperators {
         right: CELValue
     ) throws(CELEvaluationError) -> Bool {
         guard let order = left.order(to: right) else { throw .noSuchOverload }
+        guard order != .unordered else { throw .message("NaN values cannot be ordered") }
         switch name {
         case "_<_": return order == .less
         case "_<=_": return order == .less || order == .equal

@@ -5,6 +5,17 @@ enum CELFormatText {
     /// Formats a string with the clauses `%s`, `%d`, `%f`, `%e`, `%b`, `%x`, `%X` and `%o`; some take a precision.
     static func format(_ text: String, _ arguments: [CELValue]) throws(CELEvaluationError) -> String {
         guard arguments.count == 1, case .list(let values) = arguments[0] else { throw .noSuchOverload }
+        return try Self.expand(text, count: values.count) { verb, precision, index throws(CELEvaluationError) in
+            try Self.clause(verb, precision: precision, value: values[index])
+        }
+    }
+
+    /// Replaces each clause of a format with what `clause` makes of its verb, its precision and its value's index.
+    static func expand(
+        _ text: String,
+        count: Int,
+        clause: (Unicode.Scalar, Int?, Int) throws(CELEvaluationError) -> String
+    ) throws(CELEvaluationError) -> String {
         let scalars = Array(text.unicodeScalars)
         var result = String.UnicodeScalarView()
         var position = 0
@@ -22,7 +33,7 @@ enum CELFormatText {
                 position += 1
                 continue
             }
-            guard used < values.count else { throw .message("index \(used) out of range") }
+            guard used < count else { throw .message("index \(used) out of range") }
             var precision: Int?
             if scalars[position] == "." {
                 let digits = scalars[(position + 1)...].prefix { ("0"..."9").contains($0) }
@@ -32,7 +43,11 @@ enum CELFormatText {
             guard position < scalars.count else {
                 throw .message("could not parse formatting clause: unexpected end of string")
             }
-            let made = try Self.clause(scalars[position], precision: precision, value: values[used])
+            guard Self.verbs[scalars[position]] != nil else {
+                let verb = scalars[position]
+                throw .message("could not parse formatting clause: unrecognized formatting clause \"\(verb)\"")
+            }
+            let made = try clause(scalars[position], precision, used)
             result.append(contentsOf: made.unicodeScalars)
             position += 1
             used += 1
@@ -40,11 +55,12 @@ enum CELFormatText {
         return String(result)
     }
 
-    static func clause(
+    private static func clause(
         _ verb: Unicode.Scalar,
         precision: Int?,
         value: CELValue
     ) throws(CELEvaluationError) -> String {
+        try Self.check(verb, typeName: value.typeName)
         switch (verb, value) {
         case ("s", _): return try Self.shown(value, isNested: false)
         case ("d", .int(let number)): return String(number)
@@ -64,20 +80,39 @@ enum CELFormatText {
             return Self.hexadecimal(Array(text.utf8), uppercase: verb == "X")
         case ("x", .bytes(let bytes)), ("X", .bytes(let bytes)):
             return Self.hexadecimal(bytes, uppercase: verb == "X")
-        case ("d", _), ("f", _), ("e", _), ("b", _), ("o", _), ("x", _), ("X", _):
-            let wanted = Self.wanted[verb] ?? "values of another type"
-            throw .message("error during formatting: \(wanted), was given \(value.typeName)")
-        default:
-            throw .message("could not parse formatting clause: unrecognized formatting clause \"\(verb)\"")
+        case (_, .string(let text)) where ["NaN", "Infinity", "-Infinity"].contains(text): return text
+        default: throw Self.refusal(verb, typeName: value.typeName)
         }
     }
 
-    private static let wanted: [Unicode.Scalar: String] = [
-        "d": "decimal clause can only be used on integers", "f": "fixed-point clause can only be used on doubles",
-        "e": "scientific clause can only be used on doubles",
-        "b": "binary clause can only be used on integers and bools", "o": "octal clause can only be used on integers",
-        "x": "hex clause can only be used on integers, byte buffers, and strings",
-        "X": "hex clause can only be used on integers, byte buffers, and strings",
+    /// Throws unless a clause takes values of a type.
+    static func check(_ verb: Unicode.Scalar, typeName: String) throws(CELEvaluationError) {
+        guard Self.verbs[verb]?.types.contains(typeName) == true else { throw Self.refusal(verb, typeName: typeName) }
+    }
+
+    private static func refusal(_ verb: Unicode.Scalar, typeName: String) -> CELEvaluationError {
+        .message("error during formatting: \(Self.verbs[verb]?.complaint ?? ""), was given \(typeName)")
+    }
+
+    private typealias Verb = (types: [String], complaint: String)
+
+    private static let hex: Verb = (
+        ["int", "uint", "string", "bytes"], "only integers, byte buffers, and strings can be formatted as hex"
+    )
+    private static let verbs: [Unicode.Scalar: Verb] = [
+        "s": (
+            [
+                "string", "bool", "bytes", "int", "uint", "double", "map", "list", "type", "null_type",
+                "google.protobuf.Duration", "google.protobuf.Timestamp",
+            ],
+            "string clause can only be used on strings, bools, bytes, ints, doubles, maps, lists, types, durations, "
+                + "and timestamps"
+        ),
+        "d": (["int", "uint"], "decimal clause can only be used on integers"),
+        "f": (["double", "string"], "fixed-point clause can only be used on doubles"),
+        "e": (["double", "string"], "scientific clause can only be used on doubles"),
+        "b": (["int", "uint", "bool"], "only integers and bools can be formatted as binary"),
+        "o": (["int", "uint"], "octal clause can only be used on integers"), "x": Self.hex, "X": Self.hex,
     ]
 
     private static func hexadecimal(_ bytes: [UInt8], uppercase: Bool) -> String {
@@ -90,8 +125,9 @@ enum CELFormatText {
         case .string(let text): return isNested ? Self.quote(text) : text
         case .null: return "null"
         case .type(let name): return name
-        case .double(let number):
-            return isNested ? Self.decimal(number, 6, isScientific: false) : value.text ?? ""
+        case .double(let number) where isNested:
+            return number.isFinite ? Self.decimal(number, 6, isScientific: false) : Self.quote(value.text ?? "")
+        case .bytes(let bytes) where isNested: return "b" + Self.quote(String(decoding: bytes, as: UTF8.self))
         case .timestamp where isNested: return "timestamp(\"\(value.text ?? "")\")"
         case .duration where isNested: return "duration(\"\(value.text ?? "")\")"
         case .list(let elements):
@@ -102,16 +138,11 @@ enum CELFormatText {
             var parts: [String] = []
             for key in map.keys {
                 let shownKey = try Self.shown(key.value, isNested: true)
-                parts.append("\(shownKey): \(try Self.shown(map[key: key] ?? .null, isNested: true))")
+                parts.append("\(shownKey):\(try Self.shown(map[key: key] ?? .null, isNested: true))")
             }
             return "{\(parts.sorted().joined(separator: ", "))}"
         default:
-            guard let text = value.text else {
-                let kinds = "strings, bools, integers, doubles, maps, lists, types, durations, and timestamps"
-                throw .message(
-                    "error during formatting: string clause can only be used on \(kinds), was given \(value.typeName)"
-                )
-            }
+            guard let text = value.text else { throw Self.refusal("s", typeName: value.typeName) }
             return text
         }
     }

@@ -82,8 +82,8 @@ struct CELText {
         _ search: (Int) -> Int?
     ) throws(CELEvaluationError) -> CELValue {
         if part.isEmpty { return .int(Int64(offset)) }
-        guard self.scalars.indices.contains(offset) else { throw .message("index out of range: \(offset)") }
-        return .int(Int64(search(offset) ?? -1))
+        guard offset >= 0 else { throw .message("index out of range: \(offset)") }
+        return .int(offset < self.scalars.count ? Int64(search(offset) ?? -1) : -1)
     }
 
     private func substring(_ start: Int, _ end: Int) throws(CELEvaluationError) -> CELValue {

@@ -11,10 +11,10 @@ struct CELExpression: Sendable {
         case index(CELExpression, CELExpression, isOptional: Bool)
         /// A function or an operator, by cel-go's name; `target` is what stands before the dot.
         case call(String, target: CELExpression?, [CELExpression])
-        /// Operands joined by `&&`, and the source offset of each operator.
-        case all([CELExpression], operators: [Int])
-        /// Operands joined by `||`, and the source offset of each operator.
-        case any([CELExpression], operators: [Int])
+        /// Operands joined by `&&`.
+        case all([CELExpression])
+        /// Operands joined by `||`.
+        case any([CELExpression])
         case conditional(CELExpression, CELExpression, CELExpression)
         case list([CELEntry])
         case map([CELEntry])

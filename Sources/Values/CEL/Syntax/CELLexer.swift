@@ -48,7 +48,7 @@ struct CELLexer {
 
     private mutating func number() throws(CELSyntaxError) -> CELValue {
         let start = self.position
-        if self.starts(with: "0x") || self.starts(with: "0X") {
+        if self.starts(with: "0x") {
             self.position += 2
             let digits = self.text { $0.properties.isASCIIHexDigit }
             return try self.integer(digits, radix: 16, at: start)
@@ -97,7 +97,7 @@ struct CELLexer {
         while let letter = self.peek(length), length < 2 {
             if !isRaw, letter == "r" || letter == "R" {
                 isRaw = true
-            } else if !isBytes, letter == "b" || letter == "B" {
+            } else if length == 0, letter == "b" || letter == "B" {
                 isBytes = true
             } else {
                 break

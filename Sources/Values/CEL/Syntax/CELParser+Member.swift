@@ -26,6 +26,8 @@ extension CELParser {
                 if !isOptional, try self.take("(") {
                     let arguments = try self.list(until: ")").map(\.value)
                     operand = try self.method(name, of: operand, arguments: arguments, at: open)
+                } else if !isOptional, let type = Self.typeName(operand, name) {
+                    operand = try self.node(.name(type), at: start, parts: [])
                 } else {
                     operand = try self.node(.select(operand, name, isOptional: isOptional), at: start, parts: [operand])
                 }
@@ -33,6 +35,17 @@ extension CELParser {
                 return operand
             }
         }
+    }
+
+    /// Returns the name of the type that a selection spells, such as `net.IP`; nil if it selects a field.
+    private static func typeName(_ operand: CELExpression, _ last: String) -> String? {
+        var name = last
+        var operand = operand
+        while case .select(let inner, let field, isOptional: false) = operand.kind, operand.height <= 2 {
+            (name, operand) = ("\(field).\(name)", inner)
+        }
+        guard case .name(let first) = operand.kind, CELFunctions.types["\(first).\(name)"] != nil else { return nil }
+        return "\(first).\(name)"
     }
 
     private mutating func primary(isNegative: Bool) throws(CELSyntaxError) -> CELExpression {
@@ -50,6 +63,11 @@ extension CELParser {
             let open = self.offset
             guard try self.take("(") else { return try self.node(.name(name), at: start, parts: []) }
             return try self.function(name, arguments: try self.list(until: ")").map(\.value), at: open)
+        case .mark("."):
+            // A leading dot looks a name up in the root scope, which is the only one.
+            try self.advance()
+            guard case .name = self.token else { throw self.unexpected("IDENTIFIER") }
+            return try self.primary(isNegative: false)
         case .mark("("):
             try self.advance()
             let inner = try self.expression()
@@ -136,7 +154,8 @@ extension CELParser {
         for count in 1...2 where macro.arguments(variables: count)?.contains(arguments.count) == true {
             var variables: [String] = []
             for argument in arguments.prefix(count) {
-                variables.append(try self.simpleName(argument, "argument must be a simple name"))
+                let fault = macro == .map || macro == .filter ? "is not an identifier" : "must be a simple name"
+                variables.append(try self.simpleName(argument, "argument \(fault)"))
             }
             guard Set(variables).count == count else {
                 let text = "duplicate variable name: \(variables[0])"

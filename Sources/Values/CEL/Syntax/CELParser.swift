@@ -50,16 +50,10 @@ struct CELParser {
         _ part: (inout CELParser) throws(CELSyntaxError) -> CELExpression
     ) throws(CELSyntaxError) -> CELExpression {
         var parts = [try part(&self)]
-        var operators: [Int] = []
-        while true {
-            let start = self.offset
-            guard try self.take(mark) else { break }
-            operators.append(start)
-            parts.append(try part(&self))
-        }
-        guard let start = operators.first else { return parts[0] }
-        let kind: CELExpression.Kind =
-            mark == "||" ? .any(parts, operators: operators) : .all(parts, operators: operators)
+        let start = self.offset
+        while try self.take(mark) { parts.append(try part(&self)) }
+        guard parts.count > 1 else { return parts[0] }
+        let kind: CELExpression.Kind = mark == "||" ? .any(parts) : .all(parts)
         return try self.node(kind, at: start, parts: parts)
     }
 

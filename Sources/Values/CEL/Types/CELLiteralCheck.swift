@@ -16,33 +16,35 @@ struct CELLiteralCheck {
             self.checkCall(name, on: target, arguments: arguments)
         }
         for part in expression.parts { self.check(part) }
+        if case .failure(let error)? = expression.constant { self.fault = self.fault ?? error.description }
     }
 
     private mutating func checkCall(_ name: String, on target: CELExpression?, arguments: [CELExpression]) {
-        let isRegex = ["matches", "find", "findAll"].contains(name)
-        let place = isRegex && target == nil ? 1 : 0
-        guard arguments.indices.contains(place), case .literal(.string(let text)) = arguments[place].kind else {
-            return
+        guard let first = arguments.first else { return }
+        if ["matches", "find", "findAll"].contains(name) {
+            let pattern = target == nil ? arguments[arguments.count - 1] : first
+            guard case .literal(.string(let text)) = pattern.kind else { return }
+            do throws(RegexSyntaxError) {
+                self.regexes[text] = try LinearRegex(text)
+            } catch {
+                self.fault = self.fault ?? error.description
+                if name == "matches", target != nil { self.refuse(first, of: name) }
+            }
+        } else if name == "duration" || name == "timestamp", case .literal(let value) = first.kind {
+            if (try? CELConversions.call(name, value)) == nil { self.refuse(first, of: name) }
         }
-        let isGood: Bool
-        switch name {
-        case "matches", "find", "findAll":
-            let regex = try? LinearRegex(text)
-            self.regexes[text] = regex
-            isGood = regex != nil || name != "matches"
-        case "duration" where target == nil: isGood = CELDuration(text) != nil
-        case "timestamp" where target == nil: isGood = CELTimestamp(text) != nil
-        default: return
-        }
-        guard !isGood, self.issues.count < CELProgram.issuesMax else { return }
-        let offset = arguments[place].offset
+    }
+
+    private mutating func refuse(_ argument: CELExpression, of name: String) {
+        guard self.issues.count < CELProgram.issuesMax else { return }
+        let offset = argument.offset
         self.issues.append((offset, CELSyntaxError("invalid \(name) argument", at: offset, in: self.source)))
     }
 }
 
 extension CELExpression {
     /// The value of a literal, or of a conversion of a constant, which cel-go computes before any evaluation.
-    var constant: Result<CELValue, CELEvaluationError>? {
+    fileprivate var constant: Result<CELValue, CELEvaluationError>? {
         switch self.kind {
         case .literal(let value): return .success(value)
         case .call(let name, nil, let arguments) where arguments.count == 1:
@@ -62,7 +64,7 @@ extension CELExpression {
         case .select(let operand, _, _), .has(let operand, _): [operand]
         case .index(let operand, let index, _): [operand, index]
         case .call(_, let target, let arguments): (target.map { [$0] } ?? []) + arguments
-        case .all(let parts, _), .any(let parts, _): parts
+        case .all(let parts), .any(let parts): parts
         case .conditional(let condition, let first, let second): [condition, first, second]
         case .list(let entries), .map(let entries): entries.flatMap { [$0.key, $0.value].compactMap { $0 } }
         case .comprehension(let comprehension):

@@ -6,8 +6,8 @@ final class CELTypeBindings {
 
     private var steps = 0
     private var types: [String: CELType] = [:]
-    /// The parameters in the order in which they were bound, so that a failed attempt can be undone.
-    private var order: [String] = []
+    /// What each binding replaced, so that a failed attempt can be undone.
+    private var history: [(name: String, previous: CELType?)] = []
 
     /// True once the work limit is reached. From then on every type resolves to `error`.
     var isExhausted: Bool { self.steps > Self.stepsMax }
@@ -19,16 +19,18 @@ final class CELTypeBindings {
 
     func assign(_ wanted: [CELType], from given: [CELType]) -> Bool {
         guard wanted.count == given.count else { return false }
-        let before = self.order.count
+        let before = self.history.count
         for (one, other) in zip(wanted, given) where !self.isAssignable(one, other) {
-            for name in self.order[before...] { self.types[name] = nil }
-            self.order.removeSubrange(before...)
+            for (name, previous) in self.history[before...].reversed() { self.types[name] = previous }
+            self.history.removeSubrange(before...)
             return false
         }
         return true
     }
 
     private func isAssignable(_ wanted: CELType, _ given: CELType) -> Bool {
+        // A parameter that is bound already becomes `dyn`, too: `true ? 1 : dyn(2)` is not known to be an `int`.
+        if case .parameter(let name) = wanted, given == .dyn { return self.bind(name, to: .dyn) }
         let (wanted, given) = (self.resolved(wanted), self.resolved(given))
         if case .parameter(let name) = given { return self.bind(name, to: wanted) }
         if case .parameter(let name) = wanted { return self.bind(name, to: given) }
@@ -71,8 +73,7 @@ final class CELTypeBindings {
     private func bind(_ name: String, to type: CELType) -> Bool {
         if type == .parameter(name) { return true }
         guard !self.holds(type, name) else { return false }
-        self.types[name] = type
-        self.order.append(name)
+        self.history.append((name, self.types.updateValue(type, forKey: name)))
         return true
     }
 

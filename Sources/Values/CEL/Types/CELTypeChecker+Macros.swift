@@ -1,7 +1,8 @@
 extension CELTypeChecker {
-    /// Returns the common type of a literal's elements. Kubernetes requires them to have the same type.
+    /// Returns the common type of a literal's elements, and notes their own types in `aggregates`.
     mutating func join(_ elements: [(expression: CELExpression, isOptional: Bool)]) -> CELType {
         var joined: CELType?
+        var found: [(type: CELType, offset: Int)] = []
         for (expression, isOptional) in elements {
             let offset = expression.offset
             var type = self.bindings.substitute(self.check(expression))
@@ -12,17 +13,11 @@ extension CELTypeChecker {
                     type = self.fail("expected type 'optional_type(dyn)' but found '\(type.shown)'", offset)
                 }
             }
-            guard let previous = joined else {
-                joined = type
-                continue
-            }
-            if self.bindings.assign(previous, from: type) {
-                if type == .dyn || type == .error { joined = type }
-            } else {
-                let wanted = self.bindings.substitute(previous).shown
-                joined = self.fail("expected type '\(wanted)' but found '\(type.shown)'", offset)
-            }
+            found.append((type, offset))
+            joined =
+                joined.map { self.bindings.assign($0, from: type) ? CELTypeBindings.general($0, type) : .dyn } ?? type
         }
+        self.aggregates.append(found)
         return joined ?? self.freshType()
     }
 
@@ -52,7 +47,13 @@ extension CELTypeChecker {
         let result = self.result(comprehension.macro, element: transformed, key: key)
         if let predicate = comprehension.predicate {
             let type = self.check(predicate, with: variables)
-            self.checkPredicate(comprehension.macro, type: type, result: result, at: offset)
+            if [.all, .exists].contains(comprehension.macro) {
+                _ = self.requireBool(type, at: predicate.offset)
+            } else {
+                // cel-go expands the other macros into a condition, and reports the error as that of the operator.
+                let branch = result == .bool ? .int : result
+                _ = self.resolve("_?_:_", types: [type, branch, branch], isMethod: false, at: offset)
+            }
         }
         return result
     }
@@ -65,22 +66,6 @@ extension CELTypeChecker {
         case .transformMapEntry:
             if case .map = self.bindings.substitute(element) { return element }
             return .map(.dyn, .dyn)
-        }
-    }
-
-    /// Checks that the predicate is a `bool`, as cel-go's expansion of the macro requires.
-    private mutating func checkPredicate(
-        _ macro: CELComprehension.Macro,
-        type: CELType,
-        result: CELType,
-        at offset: Int
-    ) {
-        switch macro {
-        case .all: _ = self.resolve("_&&_", types: [.bool, type], isMethod: false, at: offset)
-        case .exists: _ = self.resolve("_||_", types: [.bool, type], isMethod: false, at: offset)
-        case .existsOne, .existsOnePair:
-            _ = self.resolve("_?_:_", types: [type, .int, .int], isMethod: false, at: offset)
-        default: _ = self.resolve("_?_:_", types: [type, result, result], isMethod: false, at: offset)
         }
     }
 

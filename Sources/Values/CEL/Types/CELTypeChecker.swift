@@ -10,7 +10,7 @@ struct CELTypeChecker {
     private var parameterCount = 0
     /// The overloads that matched the latest call.
     private(set) var matches: [CELOverload] = []
-    /// The elements of each list literal, and the keys and the values of each map literal, outside calls of `format`.
+    /// The elements of each list literal, and the keys and the values of each map literal.
     var aggregates: [[(type: CELType, offset: Int)]] = []
 
     init(source: [Unicode.Scalar], environment: CELEnvironment) {
@@ -21,6 +21,7 @@ struct CELTypeChecker {
     /// The type of a whole expression.
     mutating func result(_ expression: CELExpression) -> CELType {
         let type = self.check(expression)
+        if self.issues.isEmpty { self.checkAggregates() }
         let result = self.bindings.substitute(type, isFinal: true)
         return self.bindings.isExhausted ? self.fail("expression is too complex to type check", 0) : result
     }
@@ -39,7 +40,7 @@ struct CELTypeChecker {
             return self.resolve(isOptional ? "_[?_]" : "_[_]", types: types, isMethod: false, at: expression.offset)
         case .call(let name, let target, let arguments):
             return self.call(name, on: target, arguments: arguments, at: expression.offset)
-        case .all(let parts, _), .any(let parts, _): return self.junction(parts)
+        case .all(let parts), .any(let parts): return self.junction(parts)
         case .conditional(let condition, let first, let second):
             let types = [self.check(condition), self.check(first), self.check(second)]
             return self.resolve("_?_:_", types: types, isMethod: false, at: expression.offset)
@@ -108,19 +109,47 @@ struct CELTypeChecker {
         arguments: [CELExpression],
         at offset: Int
     ) -> CELType {
-        var types: [CELType] = []
-        if let target { types.append(self.check(target)) }
-        for argument in arguments { types.append(self.check(argument)) }
+        let before = self.aggregates.count
+        let types = ([target].compactMap(\.self) + arguments).map { self.check($0) }
+        if name == "format" {
+            if case .literal(.string(let text))? = target?.kind, case .list? = arguments.last?.kind {
+                self.checkFormat(text, values: self.aggregates.last ?? [], at: offset)
+            }
+            // The values to format may differ in type.
+            self.aggregates.removeSubrange(before...)
+        }
         return self.resolve(name, types: types, isMethod: target != nil, at: offset)
     }
 
-    /// Checks a call of `format`. If its text and its list are literals, the clauses must fit the elements.
-    private mutating func format(_ target: CELExpression, _ list: CELExpression, at offset: Int) -> CELType {
-        self.call("format", on: target, arguments: [list], at: offset)
+    /// Reports the first clause of a literal format that does not fit its value.
+    private mutating func checkFormat(_ text: String, values: [(type: CELType, offset: Int)], at offset: Int) {
+        var (place, used) = (offset, 0)
+        let bindings = self.bindings
+        do throws(CELEvaluationError) {
+            _ = try CELFormatText.expand(text, count: values.count) { verb, _, index throws(CELEvaluationError) in
+                used += 1
+                let type = bindings.substitute(values[index].type, isFinal: true)
+                guard type != .dyn, type != .error else { return "" }
+                place = values[index].offset
+                try CELFormatText.check(verb, typeName: String(type.description.prefix { $0 != "(" }))
+                place = offset
+                return ""
+            }
+            guard used < values.count else { return }
+            throw .message("too many arguments supplied to string.format (expected \(used), got \(values.count))")
+        } catch {
+            _ = self.fail(error.description, place)
+        }
     }
 
     /// Reports the literals whose elements differ in type, which Kubernetes forbids.
-    private mutating func checkAggregates() {}
+    private mutating func checkAggregates() {
+        for elements in self.aggregates {
+            let types = elements.map { self.bindings.substitute($0.type, isFinal: true).shown }
+            guard let odd = types.firstIndex(where: { $0 != types[0] }) else { continue }
+            _ = self.fail("expected type '\(types[0])' but found '\(types[odd])'", elements[odd].offset)
+        }
+    }
 
     /// Reports an operand that is not a `bool`.
     mutating func requireBool(_ type: CELType, at offset: Int) -> CELType {
