@@ -44,6 +44,12 @@ struct CELEvaluationTests {
         "[1, 2, 2].isSorted() && !['b', 'a'].isSorted() && [1, 2].sum() == 3 && [3, 1].min() == 1 && [3, 1].max() == 3",
         "sets.contains([1, 2], [2]) && sets.equivalent([1, 1], [1]) && !sets.intersects([1], [2])",
         "{'a': 1, 'a': 2} == {'a': 2}", "!has(self.name.first) && !has(self.replicas.x)",
+        "type(duration('1s')) == google.protobuf.Duration && type(ip('::1')) == net.IP && .self.replicas == 3",
+        "string(1e6) == '1e+06' && string(-123456789.5) == '-1.234567895e+08' && string(999999.0) == '999999'",
+        "string(1e21) == '1e+21' && string(0.00001) == '1e-05' && string(-0.0) == '-0' && string(1.0 / 0.0) == '+Inf'",
+        "self.?replicas.orValue(1 / 0) == 3 && self.?replicas.or(optional.of(1 / 0)).hasValue()",
+        "'abc'.indexOf('a', 3) == -1 && 'abc'.lastIndexOf('a', 30) == -1",
+        "'%s: %d, %s'.format([self.name, 1, [b'x', 0.5]]) == 'web-1: 1, [b\"x\", 0.500000]'",
         "self.ports.all(p, [p].all(q, q == p))", "[1, 2,].size() == 2", "// a comment\n true",
     ])
     func isTrue(_ text: String) throws {
@@ -60,6 +66,8 @@ struct CELEvaluationTests {
         ("[1, 0].all(x, 1 / x == 1)", "division by zero"), ("false || 1 / 0 == 1", "division by zero"),
         ("int(self.name) == 1", "type conversion error from 'string' to 'int'"),
         ("int(1e30 + 1.0) == 1", "integer overflow"),
+        ("0.0 / 0.0 < 1.0", "NaN values cannot be ordered"),
+        ("self.ports[self.name] == 1", "unsupported index type 'string' in list"),
         ("'abc'.charAt(4) == ''", "index out of range: 4"),
         ("'abc'.substring(2, 1) == ''", "invalid substring range. start: 2, end: 1"),
     ])

@@ -70,6 +70,13 @@ struct CELSyntaxTests {
         ("record.ports.exists(p, p + 1)", "1:26: expected type 'bool' but found 'int'"),
         ("record.ports.all(p, p == 'a')", "1:23: found no matching overload for '_==_' applied to '(int, string)'"),
         ("record.labels.all(k, v, v == 1)", "found no matching overload for '_==_' applied to '(string, int)'"),
+        ("[self, 1]", "1:8: expected type 'dyn' but found 'int'"),
+        ("'%d'.format([record.name])", "1:20: error during formatting: decimal clause can only be used on integers"),
+        ("'%s'.format([record])", "durations, and timestamps, was given example.Record"),
+        ("'%s'.format([1, 2])", "1:12: too many arguments supplied to string.format (expected 1, got 2)"),
+        ("'%s %s'.format([1])", "1:15: index 1 out of range"), ("duration(1)", "1:10: invalid duration argument"),
+        ("int('x')", "type conversion error from 'string' to 'int'"), ("uint(-1)", "unsigned integer overflow"),
+        ("record.name.find('[')", "error parsing regexp: missing closing ]"),
         ("self.matches('[')", "1:14: invalid matches argument"), ("duration('1')", "1:10: invalid duration argument"),
         ("timestamp('x')", "1:11: invalid timestamp argument"),
         ("optional.of(1).orValue('a')", "applied to 'optional_type(int).(string)'"),
@@ -87,6 +94,7 @@ struct CELSyntaxTests {
         ("timestamp('2024-01-01T00:00:00Z') - duration('1h')", "google.protobuf.Timestamp"),
         ("type(1)", "type(int)"), ("self.x > 1", "bool"), ("true ? [] : [1]", "list(int)"), ("null", "null_type"),
         ("[1, 2].transformMap(i, v, string(v))", "map(int, string)"), ("self + self", "dyn"),
+        ("true ? true : self", "dyn"), ("[[], [1]]", "list(list(int))"),
         ("optional.none()", "optional_type(dyn)"), ("'a'.split(',')", "list(string)"), ("ip('::1')", "net.IP"),
     ])
     func typed(_ text: String, _ type: String) throws {

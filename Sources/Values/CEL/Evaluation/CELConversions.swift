@@ -99,7 +99,7 @@ enum CELConversions {
         case .uint(let value): return Double(value)
         case .string(let text):
             // A number that is too large is an error, unlike an infinity that is spelled out.
-            guard let number = Double(text), number.isFinite || !text.utf8.contains(where: (0x30...0x39).contains)
+            guard let number = Double(text), number.isFinite || !text.utf8.contains(where: { $0 <= 0x39 && $0 >= 0x30 })
             else {
                 throw Self.refusal(value, to: "double")
             }
