@@ -18,7 +18,8 @@ struct CELCostEstimateTests {
     ])
 
     @Test(arguments: [
-        ("true", 0), ("self.text == 'x'", 3), ("self.text.contains('abcdefghijklm')", 10), ("has(self.text)", 1),
+        ("true", 0), ("!!has(self.text)", 1), ("!!!has(self.text)", 2),
+        ("self.text == 'x'", 3), ("self.text.contains('abcdefghijklm')", 10), ("has(self.text)", 1),
         ("self.list.all(x, true)", 33), ("self.list.exists(x, true)", 43), ("self.list.exists_one(x, true)", 24),
         ("self.list.all(x, x.contains('a'))", 83), ("self.list.map(x, x).size() > 0", 145),
         ("self.list.filter(x, true).size() > 0", 145), ("self.text.matches('abcde')", 12),

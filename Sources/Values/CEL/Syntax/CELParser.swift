@@ -110,6 +110,8 @@ struct CELParser {
         }
         try self.descend()
         defer { self.depth -= 1 }
+        // Two equal operators cancel out, and so cost nothing.
+        if try self.take(mark) { return try self.unary() }
         let operand = try self.unary()
         return try self.node(.call("\(mark)_", target: nil, [operand]), at: start, parts: [operand])
     }
