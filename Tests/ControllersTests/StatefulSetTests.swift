@@ -55,6 +55,22 @@ struct StatefulSetTests {
         #expect(status.currentRevision == status.updateRevision && !status.currentRevision.isEmpty)
     }
 
+    @Test(arguments: [
+        ("OrderedReady", [0, 1, 2], 3), ("OrderedReady", [1, 2], 3), ("OrderedReady", [2], 0), ("OrderedReady", [0], 0),
+        ("OrderedReady", [0, 1], 2), ("Parallel", [0, 1, 2], 0),
+    ])
+    func onlyTheFirstUnreadyPodIsRemoved(policy: String, unready: [Int], left: Int) {
+        var simulation = self.simulation(self.set { $0.spec.podManagementPolicy = .init(rawValue: policy) })
+        simulation.run()
+        for number in unready {
+            let key = ObjectKey(namespace: "default", name: "db-\(number)")
+            simulation.change(CoreV1.Pod.self, key) { $0.status.conditions = [] }
+        }
+        simulation.change(AppsV1.StatefulSet.self, self.key) { $0.spec.replicas = 0 }
+        simulation.settle()
+        #expect(self.names(simulation).count == left)
+    }
+
     @Test func parallelSetDoesNotWait() {
         let simulation = self.simulation(self.set { $0.spec.podManagementPolicy = "Parallel" })
         #expect(self.names(simulation) == ["db-0", "db-1", "db-2"])

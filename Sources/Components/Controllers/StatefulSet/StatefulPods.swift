@@ -64,10 +64,17 @@ struct StatefulPods {
         let condemned = self.pods.keys.filter { !self.wanted.contains($0) }.sorted(by: >)
         for number in condemned {
             guard let pod = self.pods[number] else { continue }
-            if pod.metadata.deletionTimestamp == nil { writes.append(self.delete(pod)) }
+            if !pod.metadata.isDeleting, self.mayRemove(pod, ordinal: number) { writes.append(self.delete(pod)) }
             if self.isOrdered { return writes }
         }
         return writes.isEmpty ? self.update() : writes
+    }
+
+    /// True if a surplus pod may go. An ordered set removes an unavailable pod only if it is the first that is not
+    /// ready: several such pods may be a quorum that has yet to recover.
+    private func mayRemove(_ pod: CoreV1.Pod, ordinal: Int) -> Bool {
+        guard self.isOrdered, !self.isAvailable(pod) else { return true }
+        return self.pods.filter { !$0.value.isReady || $0.value.metadata.isDeleting }.keys.min() == ordinal
     }
 
     /// Replaces the outdated pod with the highest ordinal. The next one follows once the replacement exists.
