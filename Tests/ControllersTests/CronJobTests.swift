@@ -113,6 +113,28 @@ struct CronJobTests {
         }
     }
 
+    @Test(arguments: ["Forbid", "Replace"])
+    func jobThatWasStartedByHandDoesNotCount(policy: String) throws {
+        var simulation = self.simulation { $0.spec.concurrencyPolicy = .init(rawValue: policy) }
+        let cron = try #require(simulation.world.get(BatchV1.CronJob.self, self.key))
+        simulation.create(
+            BatchV1.Job {
+                $0.metadata.namespace = "default"
+                $0.metadata.name = "tick-1"
+                $0.metadata.ownerReferences = [MetaV1.OwnerReference(controller: cron)]
+                $0.spec = cron.spec.jobTemplate.spec
+                $0.spec.suspend = true
+            }
+        )
+        simulation.advance(by: .seconds(60))
+        simulation.settle()
+        let scheduled = "tick-\(1_700_000_060 / 60)"
+        #expect(self.jobs(simulation) == ["tick-1", scheduled])
+        #expect(simulation.world.get(BatchV1.CronJob.self, self.key)?.status.active.map(\.name) == [scheduled])
+        let warning = "UnexpectedJob: Saw a job that the controller did not create or forgot: tick-1"
+        #expect(simulation.events.contains(warning))
+    }
+
     @Test func whatWasMissedIsMadeUpForOnce() {
         var simulation = self.simulation()
         simulation.advance(by: .seconds(3600))

@@ -73,12 +73,12 @@ package struct CronJobController: Controller {
             )
         }
         guard let due = self.due(cron, schedule: schedule, offset: offset, into: &result, now: now) else { return }
-        let name = "\(cron.metadata.name)-\(due.secondsSinceEpoch / 60)"
+        let name = Self.jobName(of: cron, dueSeconds: due.secondsSinceEpoch)
         guard !jobs.contains(where: { $0.metadata.name == name }) else {
             cron.status.lastScheduleTime = MetaV1.Time(due)
             return
         }
-        let running = jobs.filter { $0.status.end == nil && !$0.metadata.isDeleting }
+        let running = jobs.filter { job in cron.status.active.contains { $0.uid == job.metadata.uid } }
         if cron.spec.concurrencyPolicy == .forbid, !running.isEmpty {
             let message = "Not starting job because prior execution is running and concurrency policy is Forbid"
             result.events.append(EventNote(object: cron, type: .normal, reason: "JobAlreadyActive", message: message))
@@ -154,15 +154,33 @@ package struct CronJobController: Controller {
                 result.events.append(EventNote(object: cron, type: .normal, reason: "MissingJob", message: message))
             }
         }
-        cron.status.active = jobs.filter { $0.status.end == nil && !$0.metadata.isDeleting }.map { job in
-            CoreV1.ObjectReference(to: job.underlying)
+        var active: [CoreV1.ObjectReference] = []
+        for job in jobs where job.status.end == nil && !job.metadata.isDeleting {
+            if Self.isScheduled(job, by: cron) {
+                active.append(CoreV1.ObjectReference(to: job.underlying))
+            } else {
+                let message = "Saw a job that the controller did not create or forgot: \(job.metadata.name)"
+                result.events.append(EventNote(object: cron, type: .warning, reason: "UnexpectedJob", message: message))
+            }
         }
+        cron.status.active = active
         let ends = jobs.filter { $0.status.end?.type == .complete }.compactMap(\.status.completionTime)
         if let last = ends.max(by: { $0.instant < $1.instant }),
             last.instant > (cron.status.lastSuccessfulTime?.instant ?? Instant(nanosecondsSinceEpoch: 0))
         {
             cron.status.lastSuccessfulTime = last
         }
+    }
+
+    /// True if the schedule started the Job. One that was started by hand does not count for the concurrency policy.
+    private static func isScheduled(_ job: BatchV1.Job, by cron: BatchV1.CronJob) -> Bool {
+        if cron.status.active.contains(where: { $0.uid == job.metadata.uid }) { return true }
+        guard let due = job.metadata.annotations[Self.scheduledAnnotation].flatMap(TimeText.decode) else { return false }
+        return job.metadata.name == Self.jobName(of: cron, dueSeconds: due.seconds)
+    }
+
+    private static func jobName(of cron: BatchV1.CronJob, dueSeconds: Int64) -> String {
+        "\(cron.metadata.name)-\(dueSeconds / 60)"
     }
 
     /// Deletes the finished Jobs beyond the history limits.
