@@ -46,6 +46,7 @@ enum ControllerRights {
         case .updateScale(let resource, let scale): Self.request("update", resource, ObjectKey(scale.metadata), "scale")
         case .patch(let resource, let key, _): Self.request("patch", resource, key)
         case .patchStatus(let resource, let key, _): Self.request("patch", resource, key, "status")
+        case .apply(let resource, let key, _, let name, _): Self.request("patch", resource, key, name ?? "")
         case .createCustom(let resource, _): Self.request("create", resource, ObjectKey(name: ""))
         case .patchCustomStatus(let resource, let key, _): Self.request("patch", resource, key, "status")
         case .delete(let resource, let key, _): Self.request("delete", resource, key)

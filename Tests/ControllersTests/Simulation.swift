@@ -194,7 +194,7 @@ struct Simulation {
             let patched = Patch.merge(patch, into: object.jsonValue)
             guard let updated = try? Message(object.schema, json: patched.encoded) else { return nil }
             return self.update(updated, in: resource)
-        case .patchStatus(let resource, let key, let patch):
+        case .patchStatus(let resource, let key, let patch), .apply(let resource, let key, let patch, _, _):
             guard let object = self.world[resource][key],
                 let patched = try? Patch.strategic(patch, into: object.jsonValue, schema: object.schema),
                 let updated = try? Message(object.schema, json: patched.encoded)

@@ -18,6 +18,8 @@ package struct Write: Hashable, Sendable {
         case patch(GroupVersionResource, ObjectKey, JSONValue)
         /// Changes an object's status by a strategic merge patch.
         case patchStatus(GroupVersionResource, ObjectKey, JSONValue)
+        /// Sets fields by a forced server-side apply, as the given field manager.
+        case apply(GroupVersionResource, ObjectKey, JSONValue, subresource: String?, manager: String)
         /// Makes a cluster-scoped object of a custom resource.
         case createCustom(GroupVersionResource, JSONValue)
         /// Changes the status of an object of a custom resource by a JSON merge patch.
@@ -63,6 +65,24 @@ package struct Write: Hashable, Sendable {
 
     /// Replaces the status of an object as it was read.
     package static func updateStatus(_ object: some TypedMessage) -> Write { Write(.updateStatus(object.underlying)) }
+
+    /// Applies fields to an object, if it is still the one that was read. Those that the manager applied before and
+    /// now leaves out are removed.
+    package static func apply<T: TypedMessage>(
+        _ fields: JSONObject,
+        to object: T,
+        subresource: String? = nil,
+        manager: String
+    ) -> Write {
+        let (metadata, schema) = (object.objectMeta, object.underlying.schema)
+        var body = fields
+        let version = [schema.group?.nonEmpty, schema.version].compactMap { $0 }.joined(separator: "/")
+        body["apiVersion"] = .string(version)
+        body["kind"] = .string(schema.shortName)
+        body["metadata"] = ["name": .string(metadata.name), "uid": .string(metadata.uid)]
+        return Write(.apply(T.resource, ObjectKey(metadata), .object(body), subresource: subresource, manager: manager))
+            .tolerating(.notFound)
+    }
 
     /// Deletes an object, if it is still the one that was read.
     package static func delete<T: TypedMessage>(

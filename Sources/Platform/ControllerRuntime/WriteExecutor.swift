@@ -53,6 +53,19 @@ struct WriteExecutor: Sendable {
                 subresource: "status"
             )
             return self.observe(patched, resource)
+        case .apply(let resource, let key, let fields, let subresource, let manager):
+            var options = WriteOptions()
+            (options.fieldManager, options.force) = (manager, true)
+            let applied = try await self.client.patch(
+                resource,
+                namespace: key.namespace.nonEmpty,
+                name: key.name,
+                type: .apply,
+                bytes: fields.encoded,
+                subresource: subresource,
+                options: options
+            )
+            return self.observe(applied, resource)
         case .createCustom(let resource, let object):
             return try await self.send(object, by: APIRequest(.create, resource))
         case .patchCustomStatus(let resource, let key, let patch):

@@ -20,7 +20,7 @@ package struct ClientFlags: ParsableArguments {
     /// The client configuration: the API server's address, and a certificate that is reloaded when it changes.
     package func configuration(_ component: String, _ files: CertificateFiles) throws -> ClientConfiguration {
         let connection = try Self.connection(self.kubeconfig)
-        var configuration = try ClientConfiguration(connection, userAgent: "martlet-\(component)")
+        var configuration = try ClientConfiguration(connection, userAgent: UserAgent.of(component))
         if let pair = connection.clientKeyPair {
             configuration.tls?.certificate = try files.follow { [kubeconfig = self.kubeconfig] in
                 try Self.connection(kubeconfig).clientKeyPair ?? pair

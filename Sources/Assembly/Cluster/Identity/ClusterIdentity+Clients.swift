@@ -10,7 +10,7 @@ extension ClusterIdentity {
         return ClientConfiguration(
             endpoint: .tcp(host: "127.0.0.1", port: self.options.securePort),
             tls: tls,
-            userAgent: "martlet-\(component.path)"
+            userAgent: UserAgent.of(component.path)
         )
     }
 

@@ -1,6 +1,7 @@
 internal import APIRules
 package import ControllerRuntime
 package import Core
+internal import Documents
 internal import KubernetesAPI
 package import KubernetesClient
 internal import Wire
@@ -9,6 +10,7 @@ internal import Wire
 /// status.
 package struct AdmissionPolicyStatusController: Controller {
     package static let name = "validatingadmissionpolicy-status-controller"
+    private static let fieldManager = "validatingadmissionpolicy-status"
 
     /// Makes the controller.
     package init() {}
@@ -19,11 +21,11 @@ package struct AdmissionPolicyStatusController: Controller {
         guard let policy = world.get(AdmissionRegistrationV1.ValidatingAdmissionPolicy.self, key),
             policy.status.typeChecking == nil || policy.status.observedGeneration != policy.metadata.generation
         else { return Reconciliation() }
-        var checked = policy
-        checked.status.observedGeneration = policy.metadata.generation
-        checked.status.typeChecking = AdmissionRegistrationV1.TypeChecking {
-            $0.expressionWarnings = PolicyTypeCheck.warnings(policy, .builtIn)
-        }
-        return Reconciliation([.updateStatus(checked).tolerating(.notFound)])
+        let warnings = PolicyTypeCheck.warnings(policy, .builtIn).map(\.underlying.jsonValue)
+        let status: JSONValue = [
+            "observedGeneration": .integer(policy.metadata.generation),
+            "typeChecking": ["expressionWarnings": .array(warnings)],
+        ]
+        return Reconciliation([.apply(["status": status], to: policy, subresource: "status", manager: Self.fieldManager)])
     }
 }

@@ -1,5 +1,6 @@
 package import ControllerRuntime
 package import Core
+internal import Documents
 internal import KubernetesAPI
 package import KubernetesClient
 internal import Wire
@@ -32,8 +33,7 @@ package struct ClusterRoleAggregationController: Controller {
             }
         }
         guard rules != role.rules else { return Reconciliation() }
-        var aggregated = role
-        aggregated.rules = rules
-        return Reconciliation([.update(aggregated).tolerating(.notFound)])
+        let fields: JSONObject = ["rules": .array(rules.map(\.underlying.jsonValue))]
+        return Reconciliation([.apply(fields, to: role, manager: Self.name)])
     }
 }

@@ -66,12 +66,7 @@ package struct ResourceClaimController: Controller {
                 Self.create(entry, of: pod, from: found, into: &result)
             }
         }
-        if !statuses.isEmpty {
-            let patch: JSONValue = [
-                "metadata": ["uid": .string(pod.metadata.uid)], "status": ["resourceClaimStatuses": .array(statuses)],
-            ]
-            result.writes.insert(Write(.patchStatus(CoreV1.Pod.resource, key, patch)).tolerating(.notFound), at: 0)
-        }
+        if !statuses.isEmpty { result.writes.insert(Self.record(statuses, in: pod), at: 0) }
         result.writes += Self.reservations(for: pod, world)
         return result
     }
@@ -115,6 +110,14 @@ package struct ResourceClaimController: Controller {
             let part = name.prefix(max(1, name.count * Self.prefixLengthMax / length))
             return (part.hasSuffix(".") ? part.dropLast() : part) + "-"
         }.joined()
+    }
+
+    /// Adds entries to the pod's claim statuses. The others are applied again, or they would be removed.
+    private static func record(_ statuses: [JSONValue], in pod: CoreV1.Pod) -> Write {
+        let kept = pod.status.resourceClaimStatuses.map(\.underlying.jsonValue)
+            .filter { old in !statuses.contains { $0["name"] == old["name"] } }
+        let status: JSONValue = ["resourceClaimStatuses": .array(kept + statuses)]
+        return .apply(["status": status], to: pod, subresource: "status", manager: "ResourceClaimController")
     }
 
     private static func reservations(for pod: CoreV1.Pod, _ world: borrowing World) -> [Write] {

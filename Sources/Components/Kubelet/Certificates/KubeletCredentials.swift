@@ -27,7 +27,7 @@ package struct KubeletCredentials: Sendable {
         }
     }
 
-    private static let userAgent = "martlet-kubelet"
+    private static let userAgent = "kubelet/martlet"
 
     /// The client that uses these credentials.
     package let client: KubernetesClient
@@ -91,7 +91,7 @@ package struct KubeletCredentials: Sendable {
         clock: any WallClock,
         logger: Logger
     ) throws -> CertificateRequester {
-        let configuration = try ClientConfiguration(Self.connection(path), userAgent: "martlet-kubelet-bootstrap")
+        let configuration = try ClientConfiguration(Self.connection(path), userAgent: Self.userAgent)
         return CertificateRequester(client: try KubernetesClient(configuration, logger: logger), clock: clock)
     }
 

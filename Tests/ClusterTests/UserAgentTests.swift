@@ -1,0 +1,13 @@
+import Testing
+
+@testable import Cluster
+
+struct UserAgentTests {
+    @Test(arguments: [
+        (ClusterCertificate.controllerManager, "kube-controller-manager/martlet"), (.kubelet, "kubelet/martlet"),
+        (.scheduler, "kube-scheduler/martlet"), (.proxy, "kube-proxy/martlet"), (.dns, "martlet-dns"),
+    ])
+    func componentsAreNamedAsInKubernetes(component: ClusterCertificate, agent: String) {
+        #expect(UserAgent.of(component.path) == agent)
+    }
+}
