@@ -45,8 +45,14 @@ package struct ScaleFields: Sendable {
         }
     }
 
-    /// Clears the times of the `scale` subresource's managers, because Kubernetes records none for them.
-    package static func dropTimes(in parent: inout FieldManagers) {
-        for key in parent.owned.keys where key.subresource == "scale" { parent.owned[key]?.time = nil }
+    /// Records an update that changed the replica count. A Scale omits a count of zero, so that scaling to zero removes
+    /// the field and leaves it without an owner. As with any object, a Scale without owners is not tracked.
+    package func noteUpdate(to replicas: Int32, by key: FieldManagerKey, in parent: inout FieldManagers) {
+        guard !self.managers(of: parent).isEmpty else { return }
+        var scale = FieldManagers()
+        if replicas != 0 {
+            scale.owned[key] = FieldManagers.Owned(fields: Self.replicas, apiVersion: Self.scaleVersion, time: nil)
+        }
+        self.note(scale, in: &parent)
     }
 }

@@ -7,13 +7,10 @@ internal import Wire
 /// Maintains `metadata.managedFields` on creates, updates and patches: the manager that writes a field owns it.
 struct FieldTracking {
     let call: ResourceCall
-    /// The subresource written to: "scale" even when the parent object is the one changed.
-    let subresource: String
     let now: MetaV1.Time
 
-    init(_ call: ResourceCall, subresource: String? = nil, now: Instant) {
+    init(_ call: ResourceCall, now: Instant) {
         self.call = call
-        self.subresource = subresource ?? call.subresource
         self.now = MetaV1.Time(now)
     }
 
@@ -29,11 +26,11 @@ struct FieldTracking {
         let known = old.objectMeta.managedFields
         let sent = object.objectMeta.managedFields
         // A single empty entry clears all managed fields, except through a subresource.
-        if self.subresource.isEmpty, sent.count == 1, sent.first?.underlying.isEmpty == true {
+        if self.call.subresource.isEmpty, sent.count == 1, sent.first?.underlying.isEmpty == true {
             object.objectMeta.managedFields = []
             return
         }
-        let isSentAnew = self.subresource.isEmpty && sent != known
+        let isSentAnew = self.call.subresource.isEmpty && sent != known
         let managers = (isSentAnew ? self.sent(sent) : nil) ?? (try? FieldManagers(known)) ?? FieldManagers()
         var old = old
         old.objectMeta.managedFields = []
@@ -63,7 +60,6 @@ struct FieldTracking {
             guard let old = self.convert(old, to: version), let new = self.convert(new, to: version) else { return nil }
             return FieldComparison(from: old, to: new, custom: self.call.definition.custom).excluding(self.ignored)
         }
-        if self.subresource == "scale" { ScaleFields.dropTimes(in: &managers) }
         object.objectMeta.managedFields = managers.entries
     }
 
@@ -74,7 +70,7 @@ struct FieldTracking {
             manager: manager,
             operation: operation,
             apiVersion: self.apiVersion,
-            subresource: self.subresource
+            subresource: self.call.subresource
         )
     }
 
@@ -102,7 +98,8 @@ struct FieldTracking {
         return FieldSet(paths: paths.map { $0.split(separator: ".").map { .member(String($0)) } })
     }
 
-    private func managerName() throws -> String {
+    /// The field manager of a write that is not an apply.
+    func managerName() throws -> String {
         guard let name = self.call.query["fieldManager"] else {
             return FieldManagerKey.name(userAgent: self.call.request.headers.first("user-agent") ?? "")
         }

@@ -31,19 +31,13 @@ extension ResourceService {
     }
 
     /// Updates an object or its subresource with `edit`, which works on the requested version.
-    /// - Parameter subresource: the subresource to record in the managed fields, if it is not the call's own. The
-    ///   caller has then already run admission.
-    func change(
-        _ call: ResourceCall,
-        noting subresource: String? = nil,
-        _ edit: (Message) async throws -> Message
-    ) async throws -> Message {
-        try await self.rewrite(call, isAdmitted: subresource != nil) { served in
+    func change(_ call: ResourceCall, _ edit: (Message) async throws -> Message) async throws -> Message {
+        try await self.rewrite(call) { served in
             var edited = try await edit(served)
             ObjectRules.deduplicateOwners(of: &edited, call)
             // Defaulted fields also belong to the writer.
             ObjectRules.setDefaults(&edited)
-            try FieldTracking(call, subresource: subresource, now: self.clock.now()).update(&edited, from: served)
+            try FieldTracking(call, now: self.clock.now()).update(&edited, from: served)
             return edited
         }
     }

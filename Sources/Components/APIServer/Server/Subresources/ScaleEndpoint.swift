@@ -49,9 +49,17 @@ struct ScaleEndpoint: Sendable {
         _ edit: (AutoscalingV1.Scale) throws -> AutoscalingV1.Scale
     ) async throws -> AutoscalingV1.Scale {
         let main = call.withoutSubresource
-        let updated = try await self.service.change(main, noting: "scale") { object in
+        let tracking = FieldTracking(call, now: self.service.clock.now())
+        let key = tracking.key(.update, manager: try tracking.managerName())
+        let updated = try await self.service.rewrite(main, isAdmitted: true) { object in
             let old = try Self.scale(of: object, call)
-            return try Self.setting(try await self.admitted(try edit(old), from: old, call), in: object, call)
+            let new = try await self.admitted(try edit(old), from: old, call)
+            var changed = try Self.setting(new, in: object, call)
+            if new.spec.replicas != old.spec.replicas, var managers = try? tracking.managers(of: object) {
+                Self.fields(call).noteUpdate(to: new.spec.replicas, by: key, in: &managers)
+                changed.objectMeta.managedFields = managers.entries
+            }
+            return changed
         }
         return try Self.scale(of: updated, call)
     }
@@ -69,10 +77,7 @@ struct ScaleEndpoint: Sendable {
         let main = call.withoutSubresource
         let tracking = FieldTracking(call, now: self.service.clock.now())
         let updated = try await self.service.rewrite(main, isAdmitted: true) { object in
-            let shared = ScaleFields(
-                parentVersion: call.definition.apiVersion,
-                replicas: call.definition.custom?.scale?.specReplicas ?? ["spec", "replicas"]
-            )
+            let shared = Self.fields(call)
             var managers = try tracking.managers(of: object)
             var scale = try Self.scale(of: object, call).underlying
             scale.objectMeta.managedFields = shared.managers(of: managers).entries
@@ -86,6 +91,13 @@ struct ScaleEndpoint: Sendable {
             return changed
         }
         return try Self.scale(of: updated, call)
+    }
+
+    private static func fields(_ call: ResourceCall) -> ScaleFields {
+        ScaleFields(
+            parentVersion: call.definition.apiVersion,
+            replicas: call.definition.custom?.scale?.specReplicas ?? ["spec", "replicas"]
+        )
     }
 
     private static func setting(
