@@ -187,6 +187,15 @@ struct HostileInputTests {
         }
     }
 
+    @Test func headerValuesKeepTheirOuterBlanksOverHTTP2() async throws {
+        try await TestServer.run { server in
+            for name in ["ann ", " ann"] {
+                let answer = try await server.send("GET", self.configMaps, headers: ["impersonate-user": name])
+                #expect(answer["message"]?.string?.contains("User \"\(name)\" cannot list") == true, "\(answer.text)")
+            }
+        }
+    }
+
     /// What a proxy in front might understand otherwise does not reach anybody.
     @Test func headersCarryNoSecondRequest() async throws {
         try await TestServer.run { server in

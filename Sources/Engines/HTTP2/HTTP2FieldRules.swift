@@ -2,6 +2,7 @@ internal import CNGHTTP2
 
 /// Validates a header block that a server receives by HTTP's rules (RFC 9113 §8.2 and §8.3), except that `:authority`
 /// may be any text: `etcdctl --cluster` puts whole URLs there. nghttp2 can only enforce all of the rules or none.
+/// As in every session, values may have outer blanks.
 struct HTTP2FieldRules {
     private struct PseudoFields: OptionSet {
         let rawValue: UInt8
@@ -24,7 +25,7 @@ struct HTTP2FieldRules {
     /// True if the field is valid at this point of the header block. No string is created, as this runs for every
     /// field.
     mutating func accept(name: UnsafeBufferPointer<UInt8>, value: UnsafeBufferPointer<UInt8>) -> Bool {
-        guard let first = name.first, nghttp2_check_header_value_rfc9113(value.baseAddress, value.count) != 0 else {
+        guard let first = name.first, nghttp2_check_header_value(value.baseAddress, value.count) != 0 else {
             return false
         }
         guard first == UInt8(ascii: ":") else {

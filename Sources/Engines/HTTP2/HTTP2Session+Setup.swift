@@ -34,6 +34,8 @@ extension HTTP2Session {
             options,
             configuration.isLenient || configuration.acceptsAnyAuthority ? 1 : 0
         )
+        // Go's clients send values with outer blanks, and its servers accept them. A reset is retried without end.
+        nghttp2_option_set_no_rfc9113_leading_and_trailing_ws_validation(options, 1)
         nghttp2_option_set_max_reserved_remote_streams(options, 0)
         nghttp2_option_set_max_outbound_ack(options, configuration.outboundAcksMax)
         nghttp2_option_set_max_settings(options, configuration.settingsEntriesMax)
