@@ -50,7 +50,7 @@ struct DiscoveryDocuments: Sendable {
     /// All paths that can be asked for.
     var paths: [String] {
         var paths = ["/api", "/api/v1", "/apis", "/healthz", "/livez", "/metrics", "/openapi/v2", "/openapi/v3"]
-        paths += ["/readyz", "/version"]
+        paths += ["/metrics/slis", "/readyz", "/version"]
         paths += (self.discovered.names + self.discovered.apiVersions).map { "/apis/\($0)" }
         return Array(Set(paths)).sorted()
     }

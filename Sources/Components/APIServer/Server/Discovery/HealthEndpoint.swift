@@ -4,6 +4,37 @@ internal import Transport
 /// Serves the liveness and readiness checks.
 struct HealthEndpoint: Sendable {
     private static let roots: Set<String> = ["healthz", "livez", "readyz"]
+    /// The start-up steps of kube-apiserver, which probes and tests ask for by name. They pass together, once this
+    /// server has started.
+    private static let startupChecks = [
+        "poststarthook/start-apiserver-admission-initializer",
+        "poststarthook/generic-apiserver-start-informers",
+        "poststarthook/priority-and-fairness-config-consumer",
+        "poststarthook/priority-and-fairness-filter",
+        "poststarthook/storage-object-count-tracker-hook",
+        "poststarthook/start-apiextensions-informers",
+        "poststarthook/start-apiextensions-controllers",
+        "poststarthook/crd-informer-synced",
+        "poststarthook/start-system-namespaces-controller",
+        "poststarthook/start-cluster-authentication-info-controller",
+        "poststarthook/start-kube-apiserver-identity-lease-controller",
+        "poststarthook/start-kube-apiserver-identity-lease-garbage-collector",
+        "poststarthook/start-legacy-token-tracking-controller",
+        "poststarthook/start-service-ip-repair-controllers",
+        "poststarthook/rbac/bootstrap-roles",
+        "poststarthook/scheduling/bootstrap-system-priority-classes",
+        "poststarthook/priority-and-fairness-config-producer",
+        "poststarthook/bootstrap-controller",
+        "poststarthook/start-kube-aggregator-informers",
+        "poststarthook/apiservice-status-local-available-controller",
+        "poststarthook/apiservice-status-remote-available-controller",
+        "poststarthook/apiservice-registration-controller",
+        "poststarthook/apiservice-discovery-controller",
+        "poststarthook/kube-apiserver-autoregistration",
+        "autoregister-completion",
+        "poststarthook/apiservice-openapi-controller",
+        "poststarthook/apiservice-openapiv3-controller",
+    ]
 
     let store: any KeyValueStore
     let gate: StartGate
@@ -15,6 +46,7 @@ struct HealthEndpoint: Sendable {
     let components: @Sendable () -> [(name: String, failure: String?)]
     /// Decides the `ping` check.
     var starvation = StarvationProbe()
+    let metrics = HealthMetrics()
 
     /// True if the path is a health check, which is served before anything else.
     static func serves(_ path: String) -> Bool {
@@ -27,6 +59,7 @@ struct HealthEndpoint: Sendable {
         let checks = await self.checks(String(first))
         if parts.count == 2 {
             guard let check = checks.first(where: { $0.name == parts[1] }) else { return nil }
+            self.metrics.record(check.name, type: String(first), isGood: check.isGood)
             return check.isGood
                 ? Self.answer("ok") : Self.answer("internal server error: \(check.failure)\n", status: 500)
         }
@@ -36,7 +69,10 @@ struct HealthEndpoint: Sendable {
         for check in checks {
             if excluded.remove(check.name) != nil {
                 text += "[+]\(check.name) excluded: ok\n"
-            } else if check.isGood {
+                continue
+            }
+            self.metrics.record(check.name, type: String(first), isGood: check.isGood)
+            if check.isGood {
                 text += "[+]\(check.name) ok\n"
             } else {
                 isGood = false
@@ -90,12 +126,7 @@ struct HealthEndpoint: Sendable {
         if isReadiness {
             checks.append(("informer-sync", self.gate.isOpen, "informers not started yet"))
         }
-        for hook in [
-            "rbac/bootstrap-roles", "scheduling/bootstrap-system-priority-classes",
-            "priority-and-fairness-config-producer",
-        ] {
-            checks.append(("poststarthook/\(hook)", self.gate.isOpen, "not finished"))
-        }
+        checks += Self.startupChecks.map { ($0, self.gate.isOpen, "not finished") }
         // Components restart by themselves, and restarting the server would not speed that up.
         if root != "livez" {
             for (name, failure) in self.components() {

@@ -4,7 +4,7 @@ internal import KubernetesAPI
 internal import Store
 internal import Transport
 
-/// `/metrics`: what the server counts, by Kubernetes' names.
+/// `/metrics` and `/metrics/slis`: what the server counts, by Kubernetes' names.
 struct MetricsEndpoint: Sendable {
     let requests: RequestMetrics
     let counts: ObjectCounts
@@ -12,9 +12,22 @@ struct MetricsEndpoint: Sendable {
     let audit: AuditTrail?
     let files: ReloadedFiles
 
-    func respond(_ request: ServerRequest) -> ServerResponse? {
-        guard request.info.path == "/metrics", request.method == "GET" || request.method == "HEAD" else { return nil }
+    func respond(_ request: ServerRequest, health: HealthMetrics) -> ServerResponse? {
+        guard request.method == "GET" || request.method == "HEAD" else { return nil }
         var writer = MetricsWriter()
+        switch request.info.path {
+        case "/metrics": self.write(to: &writer)
+        case "/metrics/slis":
+            health.write(to: &writer)
+            if let usage = ProcessUsage() { Self.writeStart(usage, to: &writer) }
+        default: return nil
+        }
+        var response = ServerResponse.text(writer.text)
+        response.headers.set("content-type", "text/plain; version=0.0.4; charset=utf-8")
+        return response
+    }
+
+    private func write(to writer: inout MetricsWriter) {
         self.requests.write(to: &writer)
         writer.add(
             "apiserver_storage_objects",
@@ -26,9 +39,6 @@ struct MetricsEndpoint: Sendable {
         if let audit = self.audit { Self.write(audit, to: &writer) }
         self.files.writeMetrics(to: &writer)
         Self.writeProcess(to: &writer)
-        var response = ServerResponse.text(writer.text)
-        response.headers.set("content-type", "text/plain; version=0.0.4; charset=utf-8")
-        return response
     }
 
     private static func write(_ audit: AuditTrail, to writer: inout MetricsWriter) {
@@ -63,7 +73,11 @@ struct MetricsEndpoint: Sendable {
         guard let usage = ProcessUsage() else { return }
         writer.add("process_cpu_seconds_total", .counter, "CPU time, in seconds.", usage.cpuSeconds)
         writer.add("process_resident_memory_bytes", .gauge, "Resident memory, in bytes.", usage.residentBytes)
-        writer.add("process_start_time_seconds", .gauge, "Start time, in Unix seconds.", usage.startSeconds)
+        Self.writeStart(usage, to: &writer)
         writer.add("process_virtual_memory_bytes", .gauge, "Address space.", usage.virtualBytes)
+    }
+
+    private static func writeStart(_ usage: ProcessUsage, to writer: inout MetricsWriter) {
+        writer.add("process_start_time_seconds", .gauge, "Start time, in Unix seconds.", usage.startSeconds)
     }
 }
