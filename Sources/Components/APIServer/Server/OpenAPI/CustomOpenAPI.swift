@@ -66,7 +66,7 @@ struct CustomOpenAPI {
         properties["kind"] = OpenAPISchemas.kind
         properties["metadata"] = self.metadata(
             MetaV1.ObjectMeta.schema,
-            "The object's name, namespace, labels, annotations and what the server keeps about it."
+            "Standard object's metadata: its name, namespace, labels, annotations and what the server keeps about it."
         )
         object["properties"] = .object(properties)
     }

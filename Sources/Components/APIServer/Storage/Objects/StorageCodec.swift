@@ -30,6 +30,9 @@ final class StorageCodec: Sendable {
 
     private func decode(_ bytes: [UInt8]) throws -> Message {
         guard let envelope = StoredEnvelope(bytes) else {
+            if self.definition.schema == APIExtensionsV1.CustomResourceDefinition.schema {
+                return try StoredDefinition.decode(bytes)
+            }
             guard let custom = self.definition.custom else { return try Message(self.definition.schema, json: bytes) }
             return try custom.adopt(stored: bytes, apiVersion: self.definition.apiVersion)
         }
