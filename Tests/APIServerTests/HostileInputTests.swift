@@ -196,6 +196,21 @@ struct HostileInputTests {
         }
     }
 
+    @Test func aMicroTimeHasSixDecimals() async throws {
+        try await TestServer.run { server in
+            let path = "/apis/coordination.k8s.io/v1/namespaces/default/leases?dryRun=All"
+            for (end, problem) in [
+                ("Z", #""Z" as ".000000""#), (".123+02:00", #"".123+02:00" as ".000000""#),
+                (".123456789Z", #""789Z" as "Z07:00""#), (".123456Z", nil),
+            ] {
+                let lease = #"{"metadata":{"name":"a"},"spec":{"renewTime":"2026-01-01T00:00:00\#(end)"}}"#
+                let answer = try await server.send("POST", path, lease)
+                #expect(answer.status == (problem == nil ? 201 : 400))
+                if let problem { #expect(answer["message"]?.string?.hasSuffix("cannot parse \(problem)") == true) }
+            }
+        }
+    }
+
     /// What a proxy in front might understand otherwise does not reach anybody.
     @Test func headersCarryNoSecondRequest() async throws {
         try await TestServer.run { server in

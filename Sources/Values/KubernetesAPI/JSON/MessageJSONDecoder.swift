@@ -251,13 +251,21 @@ package struct MessageJSONDecoder {
             )
         }
         guard !text.isEmpty else { return }
-        guard let time = TimeText.decode(text) else {
+        func unparsable(_ part: String, as element: String) -> JSONError {
             let layout = form == .time ? "2006-01-02T15:04:05Z07:00" : "2006-01-02T15:04:05.000000Z07:00"
-            let quoted = JSONValue.string(text).text
-            throw JSONError(
+            let (whole, part) = (JSONValue.string(text).text, JSONValue.string(part).text)
+            return JSONError(
                 code: .type,
-                message: "parsing time \(quoted) as \"\(layout)\": cannot parse \(quoted) as \"2006\""
+                message: "parsing time \(whole) as \"\(layout)\": cannot parse \(part) as \"\(element)\""
             )
+        }
+        guard let time = TimeText.decode(text) else { throw unparsable(text, as: "2006") }
+        if form == .microTime {
+            // A MicroTime has exactly six decimals.
+            let rest = text.dropFirst("2006-01-02T15:04:05".count)
+            let decimals = rest.first == "." ? rest.dropFirst().prefix(while: \.isNumber).count : 0
+            if decimals < 6 { throw unparsable(String(rest), as: ".000000") }
+            if decimals > 6 { throw unparsable(String(rest.dropFirst(".000000".count)), as: "Z07:00") }
         }
         // A time is present even at the epoch, so its seconds are kept when zero.
         message[1] = .int(time.seconds)
