@@ -54,7 +54,7 @@ struct ApplyCommand: SessionCommand {
         let namespace = try manifest.targetNamespace(session, flag: self.global.namespace)
         let resource = manifest.resource.groupVersionResource
         var request = APIRequest(verb, resource, namespace: namespace, name: verb == .create ? nil : manifest.name)
-        if verb == .create || verb == .update {
+        if verb == .create || verb == .patch(.merge) {
             request.query = [
                 ("fieldManager", self.fieldManager ?? "kubectl-client-side-apply"), ("fieldValidation", "Strict"),
             ]
@@ -98,9 +98,13 @@ struct ApplyCommand: SessionCommand {
                 modified: modified,
                 schema: ResourceRegistry.builtIn.resource(of: manifest.resource.groupVersionKind)?.schema
             )
-            guard merged != live else { return "unchanged" }
+            guard var patch = MergePatch.difference(from: live, to: merged)?.object else { return "unchanged" }
+            // The patch replaces whole lists, so it is only valid for the version that was read.
+            var metadata = patch["metadata"]?.object ?? JSONObject()
+            metadata["resourceVersion"] = merged["metadata"]?["resourceVersion"]
+            patch["metadata"] = .object(metadata)
             do {
-                _ = try await session.send(merged, try self.request(.update, manifest: manifest, in: session))
+                _ = try await session.send(.object(patch), try self.request(.patch(.merge), manifest: manifest, in: session))
                 return "configured"
             } catch let error as StatusError where error.isConflict {
                 continue
