@@ -457,7 +457,8 @@ let package = Package(
         tests(
             "CommandLineToolTests",
             [
-                "Core", "Documents", "Wire", "KubernetesAPI", "Transport", "KubernetesClient", "CommandLineTool", nio,
+                "Core", "Documents", "Wire", "KubernetesAPI", "APIRules", "Transport", "KubernetesClient",
+                "CommandLineTool", nio,
                 arguments,
             ]
         ),

@@ -211,6 +211,18 @@ struct HostileInputTests {
         }
     }
 
+    @Test func onlyFreeTextMayContainNUL() async throws {
+        try await TestServer.run { server in
+            let map = #"{"metadata":{"name":"nul","annotations":{"a":"\u0000"}},"data":{"k":"a\u0000b"}}"#
+            #expect(try await server.send("POST", self.configMaps, map).status == 201)
+            let stored = try await server.send("GET", self.configMaps + "/nul")
+            #expect(stored["data"]?["k"] == "a\0b" && stored["metadata"]?["annotations"]?["a"] == "\0")
+            let pod = #"{"spec":{"containers":[{"volumeMounts":[{"subPath":"..\u0000"}]}]}}"#
+            let refused = try await server.send("POST", "/api/v1/namespaces/default/pods", pod)
+            #expect(refused.status == 400 && refused.text.contains("must not contain the character NUL"))
+        }
+    }
+
     /// What a proxy in front might understand otherwise does not reach anybody.
     @Test func headersCarryNoSecondRequest() async throws {
         try await TestServer.run { server in

@@ -1,3 +1,4 @@
+import APIRules
 import Documents
 import KubernetesAPI
 import KubernetesClient
@@ -76,8 +77,8 @@ final class FakeServer: APITransport, OutputStreams {
                     return Self.refusal(StatusError.notFound(resource, request.name ?? ""), request)
                 }
                 if request.verb == .delete { state.objects[path] = nil }
-                if request.verb == .update { state.objects[path] = body }
-                return Self.answer(200, request.verb == .update ? body ?? .null : object, request)
+                if request.verb == .patch(.merge), let body { state.objects[path] = Patch.merge(body, into: object) }
+                return Self.answer(200, state.objects[path] ?? object, request)
             }
         }
     }

@@ -15,6 +15,17 @@ import Wire
         #expect(try CRI.PodSandboxStatus(protobuf: bytes) == response)
     }
 
+    @Test func freeTextKeepsItsNULs() throws {
+        let status = CRI.ContainerStatus {
+            $0.message = "\0é\0"
+            $0.exitCode = 255
+            $0.annotations = ["a": "\0", "b": "ÿ"]
+        }
+        let bytes = status.protobuf()
+        #expect(bytes.firstRange(of: [4, 0, 0xC3, 0xA9, 0]) != nil)
+        #expect(try CRI.ContainerStatus(protobuf: bytes) == status)
+    }
+
     @Test func packsByAscendingNumberAndLeavesZeroesOut() {
         let event = EtcdMVCC.KeyValue {
             $0.version = 300

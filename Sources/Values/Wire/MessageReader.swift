@@ -1,8 +1,12 @@
 internal import CMessages
 internal import CProtobufC
+internal import Glibc
 
 /// Reads an unpacked C message into a `Message`, by the descriptor's offsets.
 struct MessageReader {
+    /// True if strings may contain `FieldSchema.standInForNUL`.
+    let hasStandIns: Bool
+
     func read(_ raw: UnsafeRawPointer, _ schema: MessageSchema) -> Message {
         var message = Message(schema)
         guard let descriptors = schema.table.pointee.descriptor.pointee.fields else { return message }
@@ -83,13 +87,19 @@ struct MessageReader {
         case .uint64: return .uint(place.load(as: UInt64.self))
         case .double: return .double(place.load(as: Double.self))
         case .float: return .double(Double(place.load(as: Float.self)))
-        case .string: return place.load(as: UnsafePointer<CChar>?.self).map { .string(String(cString: $0)) }
+        case .string: return place.load(as: UnsafePointer<CChar>?.self).map { .string(self.text($0)) }
         case .bytes:
             let data = place.load(as: ProtobufCBinaryData.self)
             return .bytes([UInt8](UnsafeBufferPointer(start: data.data, count: data.len)))
         case .message(let schema):
             return place.load(as: UnsafeRawPointer?.self).map { .message(self.read($0, schema)) }
         }
+    }
+
+    private func text(_ start: UnsafePointer<CChar>) -> String {
+        guard self.hasStandIns else { return String(cString: start) }
+        let bytes = UnsafeRawBufferPointer(start: start, count: strlen(start))
+        return String(decoding: bytes.map { $0 == FieldSchema.standInForNUL ? 0 : $0 }, as: UTF8.self)
     }
 
     /// The bytes that one element of a repeated field takes.

@@ -1,12 +1,17 @@
 internal import CMessages
 internal import CProtobufC
+internal import Glibc
 
 /// Builds the C message of a `Message` in an arena, for libprotobuf-c to pack.
 struct MessageWriter {
     let arena: Arena
+    /// True once a string has been given `FieldSchema.standInForNUL`.
+    private(set) var hasStandIns = false
+
+    init(arena: Arena) { self.arena = arena }
 
     /// Builds the C message; nil if memory runs out.
-    func write(_ message: Message) -> UnsafeMutableRawPointer? {
+    mutating func write(_ message: Message) -> UnsafeMutableRawPointer? {
         guard let descriptor = message.schema.table.pointee.descriptor,
             let raw = self.arena.allocate(descriptor.pointee.sizeof_message)
         else { return nil }
@@ -19,7 +24,7 @@ struct MessageWriter {
         return raw
     }
 
-    private func set(
+    private mutating func set(
         _ value: Value,
         field: FieldSchema,
         descriptor: ProtobufCFieldDescriptor,
@@ -32,14 +37,14 @@ struct MessageWriter {
             let stride = MessageReader.size(of: descriptor.type)
             guard let items = self.arena.allocate(values.count * stride) else { return }
             for (index, value) in values.enumerated() {
-                self.scalar(value, kind: field.kind, at: items + index * stride)
+                self.scalar(value, of: field, at: items + index * stride)
             }
             quantifier.storeBytes(of: values.count, as: Int.self)
             place.storeBytes(of: items, as: UnsafeMutableRawPointer?.self)
         case .map(let values):
             self.map(values, field: field, descriptor: descriptor, place: place, quantifier: quantifier)
         default:
-            self.scalar(value, kind: field.kind, at: place)
+            self.scalar(value, of: field, at: place)
             switch field.kind {
             case .message, .string:
                 if field.oneof != 0 { quantifier.storeBytes(of: descriptor.id, as: UInt32.self) }
@@ -53,7 +58,7 @@ struct MessageWriter {
         }
     }
 
-    private func map(
+    private mutating func map(
         _ values: TextMap<Value>,
         field: FieldSchema,
         descriptor: ProtobufCFieldDescriptor,
@@ -71,8 +76,8 @@ struct MessageWriter {
                 return
             }
             entryDescriptor.pointee.message_init(entry.assumingMemoryBound(to: ProtobufCMessage.self))
-            self.scalar(.string(key), kind: .string, at: entry + Int(fields[0].offset))
-            self.scalar(value, kind: field.kind, at: entry + Int(fields[1].offset))
+            (entry + Int(fields[0].offset)).storeBytes(of: self.copy(key, of: nil), as: UnsafeMutableRawPointer?.self)
+            self.scalar(value, of: field, at: entry + Int(fields[1].offset))
             switch field.kind {
             case .message, .string: break
             default: (entry + Int(fields[1].quantifier_offset)).storeBytes(of: 1, as: protobuf_c_boolean.self)
@@ -83,8 +88,8 @@ struct MessageWriter {
         place.storeBytes(of: items, as: UnsafeMutableRawPointer?.self)
     }
 
-    private func scalar(_ value: Value, kind: FieldSchema.Kind, at place: UnsafeMutableRawPointer) {
-        switch (value, kind) {
+    private mutating func scalar(_ value: Value, of field: FieldSchema, at place: UnsafeMutableRawPointer) {
+        switch (value, field.kind) {
         case (.bool(let value), _): place.storeBytes(of: value ? 1 : 0, as: protobuf_c_boolean.self)
         case (.int(let value), .int64): place.storeBytes(of: value, as: Int64.self)
         case (.int(let value), _): place.storeBytes(of: Int32(truncatingIfNeeded: value), as: Int32.self)
@@ -93,7 +98,7 @@ struct MessageWriter {
         case (.double(let value), .float): place.storeBytes(of: Float(value), as: Float.self)
         case (.double(let value), _): place.storeBytes(of: value, as: Double.self)
         case (.string(let value), _):
-            place.storeBytes(of: self.copy(value), as: UnsafeMutableRawPointer?.self)
+            place.storeBytes(of: self.copy(value, of: field), as: UnsafeMutableRawPointer?.self)
         case (.bytes(let value), _):
             guard let memory = self.arena.allocate(value.count) else { return }
             value.withUnsafeBytes {
@@ -107,13 +112,20 @@ struct MessageWriter {
         }
     }
 
-    /// Copies a text into a C string. Anything after a NUL is lost, so untrusted text with one must be rejected
-    /// earlier.
-    private func copy(_ text: String) -> UnsafeMutableRawPointer? {
+    /// Copies a text into a C string. Unless it is a value of a field that allows NUL, anything after one is lost, so
+    /// untrusted text with one must be rejected earlier.
+    private mutating func copy(_ text: String, of field: FieldSchema?) -> UnsafeMutableRawPointer? {
         var text = text
         return text.withUTF8 { utf8 in
             guard let memory = self.arena.allocate(utf8.count + 1) else { return nil }
-            if let base = utf8.baseAddress { memory.copyMemory(from: base, byteCount: utf8.count) }
+            guard let base = utf8.baseAddress else { return memory }
+            memory.copyMemory(from: base, byteCount: utf8.count)
+            if memchr(base, 0, utf8.count) != nil, field?.allowsNUL == true {
+                self.hasStandIns = true
+                for index in utf8.indices where utf8[index] == 0 {
+                    memory.storeBytes(of: FieldSchema.standInForNUL, toByteOffset: index, as: UInt8.self)
+                }
+            }
             return memory
         }
     }

@@ -1,16 +1,25 @@
-/// Validates protobuf bytes before libprotobuf-c sees them, in one pass and without allocating.
+/// Validates protobuf bytes before libprotobuf-c sees them, in one pass.
 ///
 /// libprotobuf-c 1.4 recurses without a limit, truncates strings at a NUL and does not check UTF-8, so input that it
-/// would misread is rejected here.
+/// would misread is rejected or noted here.
 struct ProtobufValidator {
     let bytes: UnsafeBufferPointer<UInt8>
+    /// The byte that means NUL in strings: itself, or its stand-in if libprotobuf-c has just packed the bytes.
+    private let nul: UInt8
+    /// The strings that contain that byte.
+    private(set) var stringsWithNUL: [Range<Int>] = []
+
+    init(bytes: UnsafeBufferPointer<UInt8>, nul: UInt8 = 0) {
+        self.bytes = bytes
+        self.nul = nul
+    }
 
     /// - Throws: `WireError` naming the message type and the field.
-    func validate(_ schema: MessageSchema) throws(WireError) {
+    mutating func validate(_ schema: MessageSchema) throws(WireError) {
         try self.message(schema, start: self.bytes.startIndex, end: self.bytes.endIndex, depth: 1)
     }
 
-    private func message(
+    private mutating func message(
         _ schema: MessageSchema,
         start: Int,
         end: Int,
@@ -31,7 +40,7 @@ struct ProtobufValidator {
         }
     }
 
-    private func value(
+    private mutating func value(
         _ wireType: UInt8,
         field: FieldSchema?,
         schema: MessageSchema,
@@ -64,7 +73,7 @@ struct ProtobufValidator {
         }
     }
 
-    private func contents(
+    private mutating func contents(
         _ field: FieldSchema,
         schema: MessageSchema,
         start: Int,
@@ -79,7 +88,7 @@ struct ProtobufValidator {
         }
     }
 
-    private func mapEntry(
+    private mutating func mapEntry(
         _ field: FieldSchema,
         schema: MessageSchema,
         start: Int,
@@ -100,7 +109,7 @@ struct ProtobufValidator {
             guard length <= UInt64(end - position) else { throw self.truncated(schema, field) }
             let stop = position + Int(length)
             if tag >> 3 == 1 {
-                try self.string(schema, field: field, start: position, end: stop)
+                try self.string(schema, field: field, isKey: true, start: position, end: stop)
             } else if tag >> 3 == 2 {
                 switch field.kind {
                 case .message(let inner): try self.message(inner, start: position, end: stop, depth: depth + 1)
@@ -112,25 +121,27 @@ struct ProtobufValidator {
         }
     }
 
-    private func string(
+    private mutating func string(
         _ schema: MessageSchema,
         field: FieldSchema,
+        isKey: Bool = false,
         start: Int,
         end: Int
     ) throws(WireError) {
         let text = UnsafeBufferPointer(rebasing: self.bytes[start..<end])
         var isASCII: UInt8 = 0
         var hasNUL = false
+        let nul = self.nul
         for byte in text {
             isASCII |= byte
-            if byte == 0 { hasNUL = true }
+            if byte == nul { hasNUL = true }
         }
-        guard !hasNUL, isASCII < 0x80 || String(validating: text, as: UTF8.self) != nil else {
-            throw WireError(
-                code: .invalidString,
-                message: "\(schema.name).\(field.name): a string must be UTF-8 without NUL"
-            )
+        let isUTF8 = isASCII < 0x80 || nul != 0 || String(validating: text, as: UTF8.self) != nil
+        guard isUTF8, !hasNUL || (!isKey && field.allowsNUL) else {
+            let rule = isUTF8 ? "must not contain the character NUL" : "must be UTF-8"
+            throw WireError(code: .invalidString, message: "\(schema.name).\(field.name): a string \(rule)")
         }
+        if hasNUL { self.stringsWithNUL.append(start..<end) }
     }
 
     private func varint(_ position: inout Int, end: Int, schema: MessageSchema) throws(WireError) -> UInt64 {

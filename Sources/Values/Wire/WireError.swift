@@ -7,7 +7,7 @@ package struct WireError: Error, Hashable, Sendable {
         case malformed
         /// Messages are nested deeper than `MessageLimits.depthMax`.
         case tooDeep
-        /// A string that is not UTF-8, or that holds a NUL, which C strings cannot.
+        /// A string that is not UTF-8, or that holds a NUL where `FieldSchema.allowsNUL` forbids it.
         case invalidString
         /// A frame or message larger than its reader allows.
         case tooLarge

@@ -104,7 +104,10 @@ struct ApplyCommand: SessionCommand {
             metadata["resourceVersion"] = merged["metadata"]?["resourceVersion"]
             patch["metadata"] = .object(metadata)
             do {
-                _ = try await session.send(.object(patch), try self.request(.patch(.merge), manifest: manifest, in: session))
+                _ = try await session.send(
+                    .object(patch),
+                    try self.request(.patch(.merge), manifest: manifest, in: session)
+                )
                 return "configured"
             } catch let error as StatusError where error.isConflict {
                 continue

@@ -26,6 +26,8 @@ package struct AdmissionPolicyStatusController: Controller {
             "observedGeneration": .integer(policy.metadata.generation),
             "typeChecking": ["expressionWarnings": .array(warnings)],
         ]
-        return Reconciliation([.apply(["status": status], to: policy, subresource: "status", manager: Self.fieldManager)])
+        return Reconciliation([
+            .apply(["status": status], to: policy, subresource: "status", manager: Self.fieldManager)
+        ])
     }
 }

@@ -116,6 +116,8 @@ struct ContainerFiles {
                 let text = "missing value for \"\(volumeMount.subPathExpr)\""
                 throw StartFailure(.config, "failed to expand subpath: \(text)")
             }
+            // The kernel would end the path there, after a part that looks harmless as a whole.
+            guard !subPath.utf8.contains(0) else { throw StartFailure(.config, "\(place) contains the character NUL") }
         }
         return subPath.isEmpty ? hostPath : try self.part(subPath, of: volumeMount.name, at: hostPath, index)
     }

@@ -79,7 +79,7 @@ package struct MessageJSONDecoder {
         let kind = field.kind
         switch field.label {
         case .singular:
-            let decoded = try self.scalar(value, kind: kind, owner: owner)
+            let decoded = try self.scalar(value, of: field, kind: kind, owner: owner)
             return Message.isDropped(decoded, field: field, kind: kind) ? nil : decoded
         case .repeated:
             guard case .array(let elements) = value else {
@@ -89,7 +89,9 @@ package struct MessageJSONDecoder {
             values.reserveCapacity(elements.count)
             for (index, element) in elements.enumerated() {
                 self.path.append("[\(index)]")
-                values.append(element == .null ? Self.zero(kind) : try self.scalar(element, kind: kind, owner: owner))
+                values.append(
+                    element == .null ? Self.zero(kind) : try self.scalar(element, of: field, kind: kind, owner: owner)
+                )
                 self.path.removeLast()
             }
             return values.isEmpty ? nil : .list(values)
@@ -100,9 +102,10 @@ package struct MessageJSONDecoder {
             var values: TextMap<Value> = [:]
             for member in object {
                 self.path.append("." + member.key)
-                try self.refuseNUL(member.key)
+                guard !member.key.utf8.contains(0) else { throw self.misplacedNUL }
                 values[member.key] =
-                    member.value == .null ? Self.zero(kind) : try self.scalar(member.value, kind: kind, owner: owner)
+                    member.value == .null
+                    ? Self.zero(kind) : try self.scalar(member.value, of: field, kind: kind, owner: owner)
                 self.path.removeLast()
             }
             return values.isEmpty ? nil : .map(values)
@@ -111,6 +114,7 @@ package struct MessageJSONDecoder {
 
     private mutating func scalar(
         _ value: JSONValue,
+        of field: FieldSchema,
         kind: FieldSchema.Kind,
         owner: MessageSchema
     ) throws(JSONError) -> Value {
@@ -118,7 +122,7 @@ package struct MessageJSONDecoder {
         case (.message(let schema), _): return .message(try self.message(value, schema, owner: owner))
         case (.bool, .bool(let bool)): return .bool(bool)
         case (.string, .string(let text)):
-            try self.refuseNUL(text)
+            guard !text.utf8.contains(0) || field.allowsNUL else { throw self.misplacedNUL }
             return .string(text)
         case (.bytes, .string(let text)):
             let (bytes, offset) = Base64.decode(text)
@@ -138,11 +142,8 @@ package struct MessageJSONDecoder {
         }
     }
 
-    /// Throws if a string contains NUL, because strings become NUL-terminated C strings on the way to the store.
-    private func refuseNUL(_ text: String) throws(JSONError) {
-        guard !text.utf8.contains(0) else {
-            throw JSONError(code: .type, message: "\(self.path.joined()): a string must not contain the character NUL")
-        }
+    private var misplacedNUL: JSONError {
+        JSONError(code: .type, message: "\(self.path.joined()): a string must not contain the character NUL")
     }
 
     // MARK: Messages with a form of their own

@@ -280,7 +280,7 @@ package struct ProtobufJSONEncoder: ~Copyable {
             self.raw("\"")
             return
         }
-        guard String(validating: text, as: UTF8.self) != nil, !text.contains(0) else { throw Unreadable() }
+        guard String(validating: text, as: UTF8.self) != nil else { throw Unreadable() }
         self.write { $0.appendJSON(utf8: text) }
     }
 }

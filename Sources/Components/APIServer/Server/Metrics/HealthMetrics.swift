@@ -34,7 +34,9 @@ final class HealthMetrics: Sendable {
         for (check, results) in self.results.withLock({ $0 }) {
             states.append((MetricsWriter.labels(["name": check.name, "type": check.type]), results.isGood ? 1 : 0))
             for (status, count) in [("success", results.successes), ("error", results.errors)] where count > 0 {
-                counts.append((MetricsWriter.labels(["name": check.name, "status": status, "type": check.type]), count))
+                counts.append(
+                    (MetricsWriter.labels(["name": check.name, "status": status, "type": check.type]), count)
+                )
             }
         }
         writer.add("kubernetes_healthcheck", .gauge, "1 if a health check passed the last time, else 0.", states)
