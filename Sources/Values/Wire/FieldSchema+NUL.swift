@@ -1,6 +1,6 @@
 extension FieldSchema {
-    /// The byte that stands for NUL while libprotobuf-c, whose strings end at NUL, holds a text. UTF-8 never has it, and
-    /// no length changes.
+    /// The byte that stands for NUL while libprotobuf-c, whose strings end at NUL, holds a text. UTF-8 never has it,
+    /// and no length changes.
     static let standInForNUL: UInt8 = 0xFF
 
     private static let freeTexts: Set<String> = [

@@ -5,7 +5,7 @@ internal import Wire
 /// Reads a stored CustomResourceDefinition. kube-apiserver stores them as `v1beta1`, which it no longer serves, and
 /// also reads the `v1` that Martlet writes.
 enum StoredDefinition {
-    /// The members that `v1beta1` has once for all versions if they are the same in each, with their names in a version.
+    /// The members that `v1beta1` has only once if all versions agree, with their names in a version.
     private static let shared = [
         ("validation", "schema"), ("subresources", "subresources"),
         ("additionalPrinterColumns", "additionalPrinterColumns"), ("selectableFields", "selectableFields"),
