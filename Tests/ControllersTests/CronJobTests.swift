@@ -1,4 +1,5 @@
 import APIRules
+import ControllerRuntime
 import Controllers
 import Core
 import KubernetesAPI

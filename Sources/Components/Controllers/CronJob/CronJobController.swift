@@ -175,9 +175,7 @@ package struct CronJobController: Controller {
     /// True if the schedule started the Job. One that was started by hand does not count for the concurrency policy.
     private static func isScheduled(_ job: BatchV1.Job, by cron: BatchV1.CronJob) -> Bool {
         if cron.status.active.contains(where: { $0.uid == job.metadata.uid }) { return true }
-        guard let due = job.metadata.annotations[Self.scheduledAnnotation].flatMap(TimeText.decode) else {
-            return false
-        }
+        guard let due = TimeText.decode(job.metadata.annotations[Self.scheduledAnnotation] ?? "") else { return false }
         return job.metadata.name == Self.jobName(of: cron, dueSeconds: due.seconds)
     }
 
