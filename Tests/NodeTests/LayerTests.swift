@@ -219,4 +219,22 @@ import Testing
             #expect(try Files.names(in: store.paths.layers).isEmpty)
         }
     }
+
+    @Test func manyLayersAreStacked() throws {
+        try self.withScratch { path in
+            let layers = (0..<256).map { "\(path)/layers/\($0)" }
+            for (number, layer) in layers.enumerated() {
+                try Files.makeDirectories(layer)
+                for name in ["top", "\(number)"] { try Files.write(Array("\(number)".utf8), to: "\(layer)/\(name)") }
+            }
+            let system = LinuxSystemCalls()
+            var host = HostMounts(system, bundle: path, users: nil)
+            defer { for target in HostMounts.present(in: path) { try? system.unmount(target) } }
+            let merged = try host.image(layers)
+            #expect(try Files.names(in: merged).count == 257)
+            #expect(Files.line(merged + "/top") == "255")
+            #expect(try system.mountTable().entries.contains { $0.root.hasSuffix("/layers/0") }, "it is seen in use")
+            #expect(throws: RuntimeError.self) { try host.stack(layers + [path]) }
+        }
+    }
 }

@@ -38,16 +38,34 @@ package struct LinuxSystemCalls: SystemCalls {
 
     private static func call(_ mount: Mount, flags: MountFlags) throws(SyscallError) {
         let type = mount.type.isEmpty ? nil : mount.type
-        let data = mount.data.isEmpty ? nil : mount.data
-        // The kernel copies one page of data and silently cuts what does not fit.
-        guard mount.data.utf8.count < 4096 else {
+        var layers: [Descriptor] = []
+        defer { withExtendedLifetime(layers) {} }
+        var data = mount.data
+        if data.utf8.count > Self.dataBytesMax { data = try Self.shorten(data, opening: &layers) }
+        guard data.utf8.count <= Self.dataBytesMax else {
             throw SyscallError(call: "mount", object: mount.target, errno: ENAMETOOLONG)
         }
         try checked(
-            martlet_mount(mount.source, mount.target, type, flags.rawValue, data),
+            martlet_mount(mount.source, mount.target, type, flags.rawValue, data.isEmpty ? nil : data),
             call: "mount",
             object: mount.target
         )
+    }
+
+    /// The kernel copies one page of a mount's options, and silently cuts what does not fit.
+    private static let dataBytesMax = 4095
+
+    /// Names an overlay's lower directories by descriptors, of which about 300 fit. Relative paths would need a change
+    /// of the working directory, which all threads share.
+    private static func shorten(_ data: String, opening layers: inout [Descriptor]) throws(SyscallError) -> String {
+        let key = "lowerdir="
+        var options = data.split(separator: ",").map(String.init)
+        guard let index = options.firstIndex(where: { $0.hasPrefix(key) }) else { return data }
+        for path in options[index].dropFirst(key.count).split(separator: ":") {
+            layers.append(try Descriptor(path: String(path), [.pathOnly, .directory]))
+        }
+        options[index] = key + layers.map { "/dev/fd/\($0.number)" }.joined(separator: ":")
+        return options.joined(separator: ",")
     }
 
     package func bind(_ source: String, to target: String, mappedBy namespace: String) throws(SyscallError) {

@@ -165,7 +165,7 @@ struct ContainerFactory: Sendable {
         if let root = sandbox.identities?.root {
             try Files.setOwner(files + "/upper", user: root.user, group: root.group)
         }
-        return (volumes, Self.rootMount(try layers.map { try host.seen($0) }, files: files))
+        return (volumes, Self.rootMount(try host.stack(layers), files: files))
     }
 
     /// Creates the container's directories, and returns the mounts of its image's volumes.

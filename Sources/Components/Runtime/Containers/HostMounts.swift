@@ -6,6 +6,11 @@ internal import Wire
 ///
 /// They stay for as long as the container runs, which also shows layer garbage collection that the layers are in use.
 struct HostMounts {
+    /// The number of layers that fit into the options of one overlay.
+    private static let layersMax = 256
+    /// The length of layers' paths that leaves room for an overlay's other options.
+    private static let pathBytesMax = 3000
+
     private let system: any SystemCalls
     /// The directory of the numbered mount points.
     private let directory: String
@@ -36,10 +41,27 @@ struct HostMounts {
         return target
     }
 
+    /// Returns the directories from which an overlay of an image's layers is to be made. Blocks.
+    mutating func stack(_ layers: [String]) throws -> [String] {
+        guard layers.count <= Self.layersMax else {
+            let text = "the image has \(layers.count) layers, and at most \(Self.layersMax) can be mounted"
+            throw RuntimeError(.failedPrecondition, "\(text): build it with fewer")
+        }
+        guard self.users == nil, layers.joined(separator: ":").utf8.count > Self.pathBytesMax else {
+            return try layers.map { try self.seen($0) }
+        }
+        // The paths of so many layers are shortened for the overlay, whose options then no longer show them as in use.
+        return try layers.map { layer in
+            let target = try self.place(isDirectory: true)
+            try self.system.mount(Mount(source: layer, target: target, flags: .bind))
+            return target
+        }
+    }
+
     /// Mounts an image's content read-only. Blocks.
     /// - Parameter layers: its unpacked layers, lowest first.
     mutating func image(_ layers: [String]) throws -> String {
-        let layers = try layers.map { try self.seen($0) }
+        let layers = try self.stack(layers)
         let target = try self.place(isDirectory: true)
         if !layers.isEmpty { try self.system.mount(.view(of: layers, at: target, flags: .noExecution)) }
         return target
