@@ -134,6 +134,8 @@ import Testing
         "ln -s $OUT way; tar -cf ../layer way; rm way; mkdir way; echo evil >way/evil; tar -rf ../layer way/*",
         // A relative link that climbs.
         "ln -s ../../outside way; tar -cf ../layer way; rm way; mkdir way; echo evil >way/evil; tar -rf ../layer way/*",
+        // An opaque marker that climbs out through a directory that is not there yet.
+        "touch m; tar -P --transform 's,^m,x/../../outside/evil/.wh..wh..opq,' -cf ../layer m",
         // A hard link to a file of the host.
         "echo evil >evil; tar -P --transform 's,^host,$OUT/host,' -cf ../layer evil",
     ])
@@ -235,6 +237,35 @@ import Testing
             #expect(Files.line(merged + "/top") == "255")
             #expect(try system.mountTable().entries.contains { $0.root.hasSuffix("/layers/0") }, "it is seen in use")
             #expect(throws: RuntimeError.self) { try host.stack(layers + [path]) }
+        }
+    }
+
+    @Test(arguments: [(0, true), (513, false), (514, true), (700, true), (1024, true), (1100, true)])
+    func aLayerMayLackItsPadding(length: Int, isWhole: Bool) throws {
+        try self.withScratch { path in
+            try self.shell("cd \(path)/in; echo 1 >a; tar --format=ustar -cf ../layer a; truncate -s \(length) ../layer")
+            let content = try? LayerExtractor.extract(archive: path + "/layer", to: path + "/out")
+            let digest = ImageDigest(of: try Files.read(path + "/layer"))
+            #expect(content?.diffID == (isWhole ? digest : nil))
+            if isWhole, length > 0 { #expect(Files.line(path + "/out/a") == "1") }
+        }
+    }
+
+    @Test func aLinkToWhatOnlyLowerLayersHaveStaysALink() throws {
+        try self.withScratch { path in
+            try self.shell(
+                """
+                cd \(path)/in; ln -s usr/bin sbin; ln -s x/../loop loop; tar -cf ../layer sbin loop; rm sbin loop
+                mkdir sbin loop; touch sbin/.wh..wh..opq sbin/new loop/f; tar -rf ../layer sbin/.wh..wh..opq sbin/new
+                cp ../layer ../looping; tar -rf ../looping loop/f; mkdir ../other
+                """
+            )
+            _ = try LayerExtractor.extract(archive: path + "/layer", to: path + "/out")
+            #expect(Files.linkTarget(path + "/out/sbin") == "usr/bin")
+            #expect(try Files.names(in: path + "/out/usr/bin") == ["new"])
+            #expect(throws: SyscallError.self) {
+                try LayerExtractor.extract(archive: path + "/looping", to: path + "/other")
+            }
         }
     }
 }

@@ -12,6 +12,12 @@ package final class ArchiveReader {
         let raw: OpaquePointer
         let input: Input?
         var hash = SHA256()
+        /// The number of uncompressed bytes so far.
+        var length: Int64 = 0
+        var hasEnded = false
+        var acceptsMissingPadding = false
+        /// True once the tar reader has been given zeros that the stream does not have.
+        var isPadded = false
         let buffer = UnsafeMutableRawBufferPointer.allocate(byteCount: 64 << 10, alignment: 16)
 
         init(raw: OpaquePointer, input: Input?) {
@@ -25,9 +31,25 @@ package final class ArchiveReader {
         }
 
         func next() -> Int {
+            guard !self.hasEnded else { return 0 }
             let count = archive_read_data(self.raw, self.buffer.baseAddress, self.buffer.count)
-            if count > 0 { self.hash.update(bufferPointer: UnsafeRawBufferPointer(rebasing: self.buffer[..<count])) }
+            guard count >= 0 else { return count }
+            self.hash.update(bufferPointer: UnsafeRawBufferPointer(rebasing: self.buffer[..<count]))
+            self.length += Int64(count)
+            self.hasEnded = count == 0
             return count
+        }
+
+        /// Like `next`, but completes the last block of 512 bytes with zeros if that is accepted.
+        func nextForTar() -> Int {
+            let count = self.next()
+            let missing = Int(-self.length & 511)
+            guard count == 0, missing > 0, self.acceptsMissingPadding, !self.isPadded else { return count }
+            self.isPadded = true
+            UnsafeMutableRawBufferPointer(rebasing: self.buffer[..<missing]).copyBytes(
+                from: repeatElement(0, count: missing)
+            )
+            return missing
         }
     }
 
@@ -43,6 +65,8 @@ package final class ArchiveReader {
 
     private let stage: Stage
     private let tar: TarEntries
+    /// The position and length of the current entry's content in the uncompressed stream.
+    private var content: (start: Int64, size: Int64) = (0, 0)
 
     /// Opens an archive file.
     package convenience init(path: String) throws(ArchiveError) {
@@ -89,6 +113,7 @@ package final class ArchiveReader {
         var entry: OpaquePointer?
         let status = archive_read_next_header(raw, &entry)
         guard status == ARCHIVE_OK || status == ARCHIVE_EOF else { throw ArchiveError(raw, attempt) }
+        self.stage.hasEnded = status == ARCHIVE_EOF
         let context = Unmanaged.passUnretained(self.stage).toOpaque()
         let opened = archive_read_open(
             self.tar.raw,
@@ -97,7 +122,7 @@ package final class ArchiveReader {
             { archive, context, buffer in
                 guard let context, let buffer else { return -1 }
                 let stage = Unmanaged<Stage>.fromOpaque(context).takeUnretainedValue()
-                let count = stage.next()
+                let count = stage.nextForTar()
                 if count < 0 { archive_set_error_text(archive, stage.raw) }
                 buffer.pointee = UnsafeRawPointer(stage.buffer.baseAddress)
                 return count
@@ -107,12 +132,28 @@ package final class ArchiveReader {
         guard opened == ARCHIVE_OK else { throw ArchiveError(self.tar.raw, attempt) }
     }
 
+    /// Lets the archive end right after an entry's content, as Go's reader does. Some tools write such image layers.
+    package func acceptMissingPadding() { self.stage.acceptsMissingPadding = true }
+
     /// The next entry; nil at the end.
-    package func next() throws(ArchiveError) -> ArchiveEntry? { try self.tar.next() }
+    package func next() throws(ArchiveError) -> ArchiveEntry? {
+        let entry = try self.tar.next()
+        try self.checkContent()
+        if let entry { self.content = (archive_filter_bytes(self.tar.raw, 0), entry.size) }
+        return entry
+    }
 
     /// Reads part of the current entry's content and returns the byte count, or 0 at its end. Holes read as zeros.
     package func read(into buffer: UnsafeMutableRawBufferPointer) throws(ArchiveError) -> Int {
-        try self.tar.read(into: buffer)
+        let count = try self.tar.read(into: buffer)
+        try self.checkContent()
+        return count
+    }
+
+    /// Throws if the added zeros stood in for more than padding.
+    private func checkContent() throws(ArchiveError) {
+        guard self.stage.isPadded, self.content.size > self.stage.length - self.content.start else { return }
+        throw ArchiveError("cannot read archive: it ends within an entry")
     }
 
     /// Reads the rest and returns the digest of the uncompressed stream. A streamed archive is consumed to its last

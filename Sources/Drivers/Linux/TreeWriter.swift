@@ -177,15 +177,23 @@ package struct TreeWriter {
         path.isEmpty ? self.root : try Descriptor(inRoot: self.root, path: path, [.directory])
     }
 
-    /// Opens a directory, making what is missing.
+    /// Opens a directory, making what is missing. That includes the target of a link on the way.
     private mutating func open(_ path: String) throws(SyscallError) -> Descriptor {
         do throws(SyscallError) {
             return try self.existing(path)
         } catch {
             guard error.isNotFound || error.errno == ENOTDIR else { throw error }
         }
-        let above = try self.open(path.contains("/") ? Files.parent(path) : "")
+        let parent = path.contains("/") ? Files.parent(path) : ""
+        let above = try self.open(parent)
         let name = String(path[(path.lastIndex(of: "/").map { path.index(after: $0) } ?? path.startIndex)...])
+        // Only a lookup from the root knows where `..` has to stop.
+        if name == ".." { return try self.existing(path) }
+        if let target = Files.linkTarget("/proc/self/fd/\(above.number)/\(name)") {
+            // A loop of links ends here with ELOOP.
+            let followed = target.hasPrefix("/") ? target : "\(parent)/\(target)"
+            return try self.open(Self.parts(followed).joined(separator: "/"))
+        }
         let (directory, replacesDeletion) = try self.makeDirectory(name, in: above, path)
         try self.apply(Attributes(mode: 0o755), to: directory)
         if !replacesDeletion { self.undescribed.insert(path) }
@@ -204,7 +212,7 @@ package struct TreeWriter {
             if let directory = try? Descriptor(in: parent, name: name, [.directory, .noFollow]) {
                 return (directory, false)
             }
-            // A file, a dangling link or a whiteout is in the directory's place.
+            // A file, a link or a whiteout is in the directory's place.
             var status = stat()
             isDeletion =
                 fstatat(parent.number, name, &status, AT_SYMLINK_NOFOLLOW) == 0

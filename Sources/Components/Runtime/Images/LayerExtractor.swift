@@ -21,6 +21,7 @@ enum LayerExtractor {
 
     /// Extracts a layer, and blocks until done. Afterwards, all earlier writes to the file system are durable.
     static func extract(_ reader: ArchiveReader, to directory: String) throws -> Content {
+        reader.acceptMissingPadding()
         var writer = try TreeWriter(root: directory)
         var bounds = LayerBounds(directory: directory)
         let buffer = UnsafeMutableRawBufferPointer.allocate(byteCount: 256 << 10, alignment: 16)
