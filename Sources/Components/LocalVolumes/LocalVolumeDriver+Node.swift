@@ -41,16 +41,17 @@ extension LocalVolumeDriver {
             _ = try item.requiredRecord()
             return try self.store.system.usage(ofFileSystemAt: item.data)
         }
-        let rows: [(CSI.VolumeUsage.Unit, UInt64, UInt64)] = [
-            (.bytes, disk.capacityBytes, disk.availableBytes), (.inodes, disk.inodes, disk.inodesFree),
+        let rows: [(CSI.VolumeUsage.Unit, UInt64, UInt64, UInt64)] = [
+            (.bytes, disk.capacityBytes, disk.availableBytes, disk.usedBytes),
+            (.inodes, disk.inodes, disk.inodesFree, disk.inodes - min(disk.inodesFree, disk.inodes)),
         ]
         return CSI.NodeGetVolumeStatsResponse {
-            $0.usage = rows.map { unit, total, available in
+            $0.usage = rows.map { unit, total, available, used in
                 CSI.VolumeUsage {
                     $0.unit = unit
                     $0.total = Int64(clamping: total)
                     $0.available = Int64(clamping: available)
-                    $0.used = max(0, $0.total - $0.available)
+                    $0.used = Int64(clamping: used)
                 }
             }
         }

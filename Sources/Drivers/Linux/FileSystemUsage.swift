@@ -4,13 +4,24 @@ package struct FileSystemUsage: Hashable, Sendable {
     package var type: Int64
     package var capacityBytes: UInt64
     package var availableBytes: UInt64
+    /// The bytes that files take. Blocks that are reserved for root count as neither used nor available.
+    package var usedBytes: UInt64
     package var inodes: UInt64
     package var inodesFree: UInt64
 
-    package init(type: Int64, capacityBytes: UInt64, availableBytes: UInt64, inodes: UInt64, inodesFree: UInt64) {
+    /// - Parameter usedBytes: nil if all bytes are either used or available.
+    package init(
+        type: Int64,
+        capacityBytes: UInt64,
+        availableBytes: UInt64,
+        usedBytes: UInt64? = nil,
+        inodes: UInt64,
+        inodesFree: UInt64
+    ) {
         self.type = type
         self.capacityBytes = capacityBytes
         self.availableBytes = availableBytes
+        self.usedBytes = usedBytes ?? capacityBytes - min(availableBytes, capacityBytes)
         self.inodes = inodes
         self.inodesFree = inodesFree
     }

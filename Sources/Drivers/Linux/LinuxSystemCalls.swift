@@ -89,10 +89,13 @@ package struct LinuxSystemCalls: SystemCalls {
     package func usage(ofFileSystemAt path: String) throws(SyscallError) -> FileSystemUsage {
         var raw = martlet_filesystem()
         try checked(martlet_statfs(path, &raw), call: "statfs", object: path)
+        var blocks = statvfs()
+        guard statvfs(path, &blocks) == 0 else { throw SyscallError(call: "statvfs", object: path, errno: Glibc.errno) }
         return FileSystemUsage(
             type: raw.type,
             capacityBytes: raw.blocks &* raw.block_size,
             availableBytes: raw.blocks_free &* raw.block_size,
+            usedBytes: UInt64(blocks.f_blocks - min(blocks.f_bfree, blocks.f_blocks)) &* raw.block_size,
             inodes: raw.inodes,
             inodesFree: raw.inodes_free
         )

@@ -57,9 +57,11 @@ struct StatsTests {
         let network = try #require(fields.network(interface))
         #expect(network["name"] == "eth0" && network["rxBytes"] == 1)
         #expect(fields.network([]) == nil)
-        let system = FileSystemUsage(type: 0, capacityBytes: 10, availableBytes: 4, inodes: 8, inodesFree: 5)
+        var system = FileSystemUsage(type: 0, capacityBytes: 10, availableBytes: 4, inodes: 8, inodesFree: 5)
+        // One byte is reserved for root.
+        system.usedBytes = 5
         let files = JSONValue.object(fields.files(system))
-        #expect(files["usedBytes"] == 6 && files["inodesUsed"] == 3 && files["availableBytes"] == 4)
+        #expect(files["usedBytes"] == 5 && files["inodesUsed"] == 3 && files["availableBytes"] == 4)
         #expect(files["time"] == "2023-11-14T22:13:20Z")
     }
 }

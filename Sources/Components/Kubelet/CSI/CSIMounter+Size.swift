@@ -23,6 +23,7 @@ extension CSIMounter {
             type: 0,
             capacityBytes: UInt64(clamping: bytes.total),
             availableBytes: UInt64(clamping: bytes.available),
+            usedBytes: UInt64(clamping: bytes.used),
             inodes: UInt64(clamping: files?.total ?? 0),
             inodesFree: UInt64(clamping: files?.available ?? 0)
         )

@@ -114,9 +114,7 @@ extension KubeletMetrics {
             add("inodes", help: "Files that the volume can hold.") { $0.inodes }
             add("inodes_free", help: "Files for which there is still room.") { $0.inodesFree }
             add("inodes_used", help: "Files of the volume.") { $0.inodes - min($0.inodesFree, $0.inodes) }
-            add("used_bytes", help: "Bytes of the volume that are taken.") {
-                $0.capacityBytes - min($0.availableBytes, $0.capacityBytes)
-            }
+            add("used_bytes", help: "Bytes of the volume that are taken.") { $0.usedBytes }
         }
 
         /// Returns the usage of each PVC. A PVC that several pods use is reported once.

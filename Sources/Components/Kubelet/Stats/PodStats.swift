@@ -89,12 +89,10 @@ struct PodStats {
             guard source.hostPath == nil, let place = self.places[volume.name] else { continue }
             let own = await self.provider.usage(ofVolumeAt: place, self.pod) ?? system
             var fields: JSONObject
-            if let claim = source.persistentVolumeClaim {
+            if let claim = self.pod.claimName(of: volume) {
                 // A PVC is reported as a whole file system, because walking it would take too long.
                 fields = own.map(self.fields.files) ?? [:]
-                fields["pvcRef"] = [
-                    "name": .string(claim.claimName), "namespace": .string(self.pod.metadata.namespace),
-                ]
+                fields["pvcRef"] = ["name": .string(claim), "namespace": .string(self.pod.metadata.namespace)]
             } else {
                 let files = await Self.measure(place)
                 if source.emptyDir?.medium.isEmpty ?? false { used.add(files) }

@@ -54,7 +54,7 @@ struct StatsFields {
     /// Returns the stats of a whole file system.
     func files(_ system: FileSystemUsage) -> JSONObject {
         self.files(
-            bytes: system.capacityBytes - min(system.availableBytes, system.capacityBytes),
+            bytes: system.usedBytes,
             inodes: system.inodes - min(system.inodesFree, system.inodes),
             on: system
         )
