@@ -2,6 +2,7 @@ import Core
 import Glibc
 import KubernetesAPI
 import Linux
+import Logging
 import TestSupport
 import Testing
 import Wire
@@ -217,6 +218,86 @@ struct VolumeTests {
             mounter.isFirst = true
             _ = try mounter.mount(Self.builder([:]))
             #expect(mode() == 0o660)
+        }
+    }
+
+    @Test func mountsAreNestedInTheClosestOne() {
+        let paths = ["/conf/", "/conf/a/./b", "/config", "/conf/a/b/c", "/x/../conf/d"]
+        #expect(
+            NestedMount.all(among: paths) == [
+                NestedMount(inner: 1, outer: 0, names: ["a", "b"]), NestedMount(inner: 3, outer: 1, names: ["c"]),
+                NestedMount(inner: 4, outer: 0, names: ["d"]),
+            ]
+        )
+    }
+
+    @Test func mountPointsAreMadeAndOutlastUpdates() throws {
+        try Scratch.with { root in
+            var pod = makePod("c")
+            pod.spec.volumes = [
+                CoreV1.Volume { ($0.name, $0.volumeSource) = ("outer", Self.source { _ in }) },
+                CoreV1.Volume { $0.name = "inner" },
+            ]
+            pod.spec.containers[0].terminationMessagePath = "/conf/message"
+            pod.spec.containers[0].volumeMounts = [("inner", "/conf/more/deep"), ("outer", "/conf")].map { name, path in
+                CoreV1.VolumeMount { ($0.name, $0.mountPath) = (name, path) }
+            }
+            var configuration = Kubelet.Configuration(nodeName: "n", nodeIPs: [], runtimeSocketPath: "")
+            configuration.rootDirectory = root
+            let paths = PodPaths(configuration, pod.metadata)
+            let mounter = VolumeMounter(pod: pod, paths: paths, system: RecordingSystemCalls())
+            let places = try mounter.mount(Self.builder(["cm": Self.configMap]))
+            let files = ContainerFiles(
+                pod: pod,
+                container: pod.spec.containers[0],
+                paths: paths,
+                volumes: places,
+                images: [:],
+                system: mounter.system,
+                logger: Logger(label: "test")
+            )
+            _ = try files.mounts(attempt: 0, environment: [])
+            _ = try mounter.mount(Self.builder(["cm": CoreV1.ConfigMap { $0.data = ["a": "new"] }]))
+            let outer = try #require(places["outer"])
+            #expect(try Files.names(in: outer).filter { !$0.hasPrefix("..") } == ["a", "message", "more"])
+            #expect(Files.kind(of: outer + "/more/deep") == .directory && Files.kind(of: outer + "/message") == .file)
+        }
+    }
+
+    @Test func tokensBelongToThePodsOnlyUser() throws {
+        let projections = ["vault", ""].map { audience in
+            CoreV1.ServiceAccountTokenProjection { ($0.audience, $0.path) = (audience, "token") }
+        }
+        let source = CoreV1.VolumeSource {
+            $0.projected = CoreV1.ProjectedVolumeSource {
+                $0.sources = [CoreV1.VolumeProjection { $0.serviceAccountToken = projections[0] }]
+            }
+        }
+        func token(_ pod: CoreV1.Pod) throws -> VolumePayload.File? {
+            let fields = PodFields(pod: pod, node: SimulatedPod.node, podIPs: [])
+            var builder = PayloadBuilder(fields: fields, references: ReferencedObjects())
+            for projection in projections {
+                builder.tokens[projection] = .init(text: projection.audience, refreshAt: .init(nanosecondsSinceEpoch: 0))
+            }
+            return try builder.payload(of: source)?.files["token"]
+        }
+        let bytes = Array("vault".utf8)
+        var pod = makePod("c")
+        #expect(try token(pod) == .init(bytes: bytes, mode: 0o644))
+        pod.spec.securityContext = CoreV1.PodSecurityContext { $0.runAsUser = 1500 }
+        #expect(try token(pod) == .init(bytes: bytes, mode: 0o600, user: 1500))
+        pod.spec.initContainers = [CoreV1.Container { $0.securityContext = CoreV1.SecurityContext { $0.runAsUser = 0 } }]
+        #expect(try token(pod) == .init(bytes: bytes, mode: 0o644))
+        pod.spec.securityContext?.fsGroup = 700
+        #expect(try token(pod) == .init(bytes: bytes, mode: 0o600))
+    }
+
+    @Test func theGroupMayReadEveryFile() throws {
+        try Scratch.with { root in
+            let payload = VolumePayload(files: ["d/a": .init(bytes: [], mode: 0o200, user: geteuid())])
+            try AtomicDirectory(volume: try ConfinedDirectory(creating: root)).write(payload, group: getegid())
+            #expect(try FileStatus(root + "/d/a").permissions == 0o640)
+            #expect(try FileStatus(root + "/..data/d").permissions & 0o2000 != 0)
         }
     }
 }

@@ -31,21 +31,25 @@ package struct ConfinedDirectory: Sendable {
     }
 
     /// Creates or overwrites a file, in place, with exactly this mode. Missing directories above it are created.
-    /// - Parameter group: nil leaves the file's owner as it is.
-    package func write(_ bytes: [UInt8], to path: String, mode: UInt32 = 0o644, group: UInt32? = nil)
-        throws(SyscallError)
-    {
+    /// A `user` or `group` that is nil stays as it is.
+    package func write(
+        _ bytes: [UInt8],
+        to path: String,
+        mode: UInt32 = 0o644,
+        user: UInt32? = nil,
+        group: UInt32? = nil
+    ) throws(SyscallError) {
         var names = try self.names(path)
         guard let name = names.popLast() else { throw SyscallError(call: "openat2", object: path, errno: EISDIR) }
         let file = try self.descend(names, mode: 0o755).open(name, [.writeOnly, .create, .truncate], mode: 0o600)
         try file.writeAll(bytes)
-        try Self.setAccess(of: file, path, mode: mode, group: group)
+        try Self.setAccess(of: file, path, mode: mode, user: user, group: group)
     }
 
     /// Sets the directory's own mode, whatever the umask is.
-    /// - Parameter group: nil leaves the directory's owner as it is.
+    /// - Parameter group: nil leaves the directory's group as it is.
     package func setAccess(mode: UInt32, group: UInt32? = nil) throws(SyscallError) {
-        try Self.setAccess(of: self.descriptor, self.path, mode: mode, group: group)
+        try Self.setAccess(of: self.descriptor, self.path, mode: mode, user: nil, group: group)
     }
 
     /// Creates a symbolic link in this directory, or replaces the one that is there in one step.
@@ -93,11 +97,11 @@ package struct ConfinedDirectory: Sendable {
         return Descriptor(takingOwnership: try checked(number, call: "openat2", object: "\(self.path)/\(name)"))
     }
 
-    private static func setAccess(of file: Descriptor, _ path: String, mode: UInt32, group: UInt32?)
+    private static func setAccess(of file: Descriptor, _ path: String, mode: UInt32, user: UInt32?, group: UInt32?)
         throws(SyscallError)
     {
         // In this order, because a change of owner clears the set-group-ID bit.
-        if let group, fchown(file.number, 0, group) != 0 {
+        if user != nil || group != nil, fchown(file.number, user ?? .max, group ?? .max) != 0 {
             throw SyscallError(call: "fchown", object: path, errno: Glibc.errno)
         }
         guard fchmod(file.number, mode) == 0 else {

@@ -35,10 +35,27 @@ struct ContainerFiles {
             if !own.contains(path) {
                 mounts.append(Self.bind(try self.makeTerminationFile(attempt: attempt), at: path))
             }
+            try self.makeMountPoints(for: mounts)
         } catch {
             throw StartFailure(.config, "failed to create the container's files: \(error)")
         }
         return mounts
+    }
+
+    /// Makes the mount points that lie in volumes made from API objects.
+    /// - Parameter mounts: those of the container's `volumeMounts`, in their order, and then any others.
+    private func makeMountPoints(for mounts: [CRI.Mount]) throws(SyscallError) {
+        let volumeMounts = Array(self.container.volumeMounts)
+        for nested in NestedMount.all(among: mounts.map(\.containerPath)) where nested.outer < volumeMounts.count {
+            let (name, place) = (volumeMounts[nested.outer].name, mounts[nested.outer].hostPath)
+            // A subPath has another place, which lasts only until the volume's next update.
+            guard self.source(of: name)?.isMadeOfObjects == true, place == self.volumes[name] else { continue }
+            // An image volume has no host path, and the runtime creates a missing one as a directory.
+            let source = mounts[nested.inner].hostPath
+            let isDirectory = !Files.exists(source) || Files.exists(source + "/.")
+            try AtomicDirectory(volume: try self.paths.openRoot().makeDirectory(place))
+                .makeMountPoint(nested.names, isDirectory: isDirectory)
+        }
     }
 
     /// The block volumes that the container sees as devices.
@@ -150,9 +167,17 @@ struct ContainerFiles {
     /// True if the volume is always read-only: volumes made from API objects change only through them, and a claim may
     /// be mounted read-only.
     private func isAlwaysReadOnly(_ volume: String) -> Bool {
-        guard let source = self.pod.spec.volumes.first(where: { $0.name == volume })?.volumeSource else { return false }
-        if source.persistentVolumeClaim?.readOnly ?? false { return true }
-        return source.image != nil || source.configMap != nil || source.secret != nil || source.downwardAPI != nil
-            || source.projected != nil
+        guard let source = self.source(of: volume) else { return false }
+        return source.persistentVolumeClaim?.readOnly == true || source.image != nil || source.isMadeOfObjects
+    }
+
+    private func source(of volume: String) -> CoreV1.VolumeSource? {
+        self.pod.spec.volumes.first { $0.name == volume }?.volumeSource
+    }
+}
+
+extension CoreV1.VolumeSource {
+    fileprivate var isMadeOfObjects: Bool {
+        self.configMap != nil || self.secret != nil || self.downwardAPI != nil || self.projected != nil
     }
 }

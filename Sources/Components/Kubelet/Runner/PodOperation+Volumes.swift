@@ -17,7 +17,7 @@ extension PodOperation {
             )
             let sources = self.pod.spec.volumes.flatMap { $0.volumeSource.projected?.sources ?? [] }
             for projection in sources.compactMap(\.serviceAccountToken) {
-                builder.tokens[projection.path] = try await self.token(projection)
+                builder.tokens[projection] = try await self.token(projection)
             }
             let usesTrustBundles = sources.contains { $0.clusterTrustBundle != nil }
             if usesTrustBundles { builder.trustBundles = try await self.tools.cluster.trustBundles() }

@@ -16,14 +16,30 @@ struct AtomicDirectory {
         let name = Self.nextName(after: current)
         try self.volume.remove(name)
         let directory = try self.volume.makeDirectory(name)
-        try directory.setAccess(mode: 0o755)
+        try directory.setAccess(mode: Self.directoryMode(group: group), group: group)
         for (path, file) in payload.files.sorted(by: { $0.key < $1.key }) {
-            let mode = group == nil ? file.mode : file.mode | (file.mode & 0o400) >> 3
-            try directory.write(file.bytes, to: path, mode: mode, group: group)
+            let mode = group == nil ? file.mode : file.mode | 0o440
+            try directory.write(file.bytes, to: path, mode: mode, user: file.user, group: group)
         }
         try self.volume.replaceLink("..data", with: name)
         try self.showFiles(payload)
         if let current { try self.volume.remove(current) }
+    }
+
+    /// The mode of the volume's directories. The set-group-ID bit hands an `fsGroup` down to subdirectories.
+    static func directoryMode(group: UInt32?) -> UInt32 { group == nil ? 0o755 : 0o2755 }
+
+    /// Makes the mount point for another volume, which the runtime cannot do in a read-only mount. It lies outside of
+    /// `..data`, because the kernel would detach the mount at the next update.
+    func makeMountPoint(_ names: [String], isDirectory: Bool) throws(SyscallError) {
+        guard let first = names.first, !first.hasPrefix("..") else { return }
+        if Files.kind(of: "\(self.volume.path)/\(first)") == .link {
+            // A file is mounted over one of the volume's own. A directory takes their place, as in Kubernetes.
+            guard isDirectory else { return }
+            try self.volume.remove(first)
+        }
+        let path = names.joined(separator: "/")
+        if isDirectory { try self.volume.makeDirectory(path) } else { try self.volume.write([], to: path) }
     }
 
     private static func nextName(after current: String?) -> String {
@@ -31,14 +47,16 @@ struct AtomicDirectory {
         return "..data.\(number &+ 1)"
     }
 
-    /// Makes the links for what is new and removes those for what is gone.
+    /// Makes the links for what is new and removes those for what is gone. Mount points stay.
     private func showFiles(_ payload: VolumePayload) throws(SyscallError) {
         let wanted = TextSet(payload.files.keys.compactMap { $0.split(separator: "/").first.map(String.init) })
         let there = TextSet(try Files.names(in: self.volume.path).filter { !$0.hasPrefix("..") })
         for name in wanted.subtracting(there).sorted() {
             try self.volume.replaceLink(name, with: "..data/\(name)")
         }
-        for name in there.subtracting(wanted).sorted() { try self.volume.remove(name) }
+        for name in there.subtracting(wanted).sorted() where Files.kind(of: "\(self.volume.path)/\(name)") == .link {
+            try self.volume.remove(name)
+        }
     }
 
     private func holds(_ payload: VolumePayload, in directory: String) -> Bool {

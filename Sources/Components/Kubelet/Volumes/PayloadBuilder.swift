@@ -19,8 +19,8 @@ struct PayloadBuilder {
 
     let fields: PodFields
     let references: ReferencedObjects
-    /// The tokens, by the path of their projection.
-    var tokens: TextMap<Token> = [:]
+    /// The tokens, by their projections. Several volumes may have different tokens under the same path.
+    var tokens: [CoreV1.ServiceAccountTokenProjection: Token] = [:]
     var trustBundles: [CertificatesV1alpha1.ClusterTrustBundle] = []
 
     /// Throws if `sizeBytes` exceeds the limit for one pod's volumes.
@@ -73,12 +73,31 @@ struct PayloadBuilder {
             try self.addSecret(name, items: secret.items, mode: mode, optional: secret.optional, to: &payload)
         }
         if let downward = projection.downwardAPI { try self.addFields(downward.items, mode, to: &payload) }
-        if let projection = projection.serviceAccountToken, let token = self.tokens[projection.path] {
-            try Self.add(Array(token.text.utf8), at: projection.path, mode, to: &payload)
+        if let projection = projection.serviceAccountToken, let token = self.tokens[projection] {
+            try self.addCredential(token.text, at: projection.path, mode, to: &payload)
         }
         if let bundle = projection.clusterTrustBundle {
-            try Self.add(Array(bundle.anchors(among: self.trustBundles).utf8), at: bundle.path, mode, to: &payload)
+            try self.addCredential(bundle.anchors(among: self.trustBundles), at: bundle.path, mode, to: &payload)
         }
+    }
+
+    /// Adds a token or a trust bundle. If the pod has one user or an `fsGroup`, only they may read it.
+    private func addCredential(
+        _ text: String,
+        at path: String,
+        _ mode: Int32,
+        to payload: inout VolumePayload
+    ) throws(OperationError) {
+        let spec = self.fields.pod.spec
+        let users = Set(
+            (spec.initContainers + spec.containers).map {
+                $0.securityContext?.runAsUser ?? spec.securityContext?.runAsUser
+            }
+        )
+        let user = users.count == 1 ? users.compactMap(\.self).first : nil
+        let isPrivate = user != nil || spec.securityContext?.fsGroup != nil
+        try Self.add(Array(text.utf8), at: path, isPrivate ? 0o600 : mode, to: &payload)
+        payload.files[path]?.user = user.map { UInt32(clamping: $0) }
     }
 
     private func addConfigMap(

@@ -99,7 +99,7 @@ struct VolumeMounter {
         // Secrets never touch a disk.
         if plugin == "secret" || plugin == "projected" { try self.mountMemory(at: path, options: "mode=0755") }
         let volume = try root.makeDirectory(path)
-        try volume.setAccess(mode: 0o755)
+        try volume.setAccess(mode: AtomicDirectory.directoryMode(group: self.group), group: self.group)
         try AtomicDirectory(volume: volume).write(payload, group: self.group)
         return path
     }
@@ -111,7 +111,7 @@ struct VolumeMounter {
         let directory = try root.makeDirectory(path)
         if source.medium == .memory {
             let size = source.sizeLimit?.amount.value ?? 0
-            try self.mountMemory(at: path, options: size > 0 ? "mode=0777,size=\(size)" : "mode=0777")
+            try self.mountMemory(at: path, options: size > 0 ? "mode=1777,size=\(size)" : "mode=1777")
         } else if HugePagesMedium.isOne(source.medium) {
             try self.mountPages(at: path, try HugePagesMedium.mountOption(source.medium, of: self.pod.spec))
         } else if !source.medium.isEmpty {
@@ -120,7 +120,9 @@ struct VolumeMounter {
             try directory.setAccess(mode: 0o777)
         }
         // The directory is opened again, because a file system may have been mounted on it.
-        if let group = self.group { try root.makeDirectory(path).setAccess(mode: 0o2777, group: group) }
+        if let group = self.group {
+            try root.makeDirectory(path).setAccess(mode: source.medium == .memory ? 0o3777 : 0o2777, group: group)
+        }
         return path
     }
 

@@ -4,6 +4,8 @@ struct VolumePayload: Hashable, Sendable {
     struct File: Hashable, Sendable {
         var bytes: [UInt8]
         var mode: UInt32
+        /// The owner; nil for root.
+        var user: UInt32?
     }
 
     /// The files, by their path within the volume, such as `app/config.yaml`.
