@@ -1,3 +1,4 @@
+import KubernetesAPI
 import Testing
 import Wire
 
@@ -10,5 +11,11 @@ struct PodAddressTests {
         status.network.ip = "10.0.0.2"
         status.network.additionalIps = ["10.0.0.3", "fd00:0::2"].map { address in CRI.PodIP { $0.ip = address } }
         #expect(CRIObserver.sandbox(status, nodeIPs: [nodeIP]).ips == expected)
+    }
+
+    @Test func aPodOnTheHostNetworkHasTheNodesAddressesBeforeItsStatusSaysSo() {
+        var pod = makePod("c")
+        pod.spec.hostNetwork = true
+        #expect(PodSnapshot(SimulatedPod(unseen: pod).machine).podIPs == SimulatedPod.node.ips)
     }
 }

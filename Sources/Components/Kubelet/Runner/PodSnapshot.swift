@@ -5,11 +5,13 @@ struct PodSnapshot: Sendable {
     let pod: CoreV1.Pod
     let observation: PodObservation
     let status: CoreV1.PodStatus
+    private let nodeIPs: [String]
 
     init(_ machine: PodMachine) {
         self.pod = machine.pod
         self.observation = machine.runtime.observation ?? PodObservation()
         self.status = machine.status
+        self.nodeIPs = machine.node.ips
     }
 
     /// The pod with the status as it is now.
@@ -25,6 +27,7 @@ struct PodSnapshot: Sendable {
 
     /// The addresses that the pod's containers have.
     var podIPs: [String] {
+        if self.pod.spec.hostNetwork { return self.nodeIPs }
         let sandbox = self.observation.sandboxes.first { $0.isReady }
         let ips = sandbox?.ips ?? []
         return ips.isEmpty ? self.status.podIPs.map(\.ip) : ips
