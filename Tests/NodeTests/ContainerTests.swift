@@ -81,6 +81,10 @@ import Wire
             }
             #expect(full.status.exitCode == 137)
             #expect(full.status.reason == "OOMKilled")
+            let parent = try await self.run(runtime, "parent", "dd if=/dev/zero of=/dev/null bs=64M || exit 1") {
+                $0.linux.resources = CRI.LinuxContainerResources { $0.memoryLimitInBytes = 16 << 20 }
+            }
+            #expect(parent.status.exitCode == 1 && parent.status.reason == "OOMKilled")
 
             let pod = runtime.sandboxConfig("missing")
             let sandbox = try await runtime.runSandbox(pod)

@@ -64,7 +64,7 @@ final class TaskService {
 
     private func reportEnd(of process: TaskProcess, pid: Int32, _ exit: ChildTable.Exit) {
         process.advance(to: .stopped(pid: pid, exit))
-        self.reportShortage(process, exit)
+        self.reportShortage(process)
         self.publisher.publish(
             "/tasks/exit",
             ContainerdEvents.TaskExit {
@@ -77,11 +77,11 @@ final class TaskService {
         )
     }
 
-    /// Publishes an OOM event if a failed first process's cgroup had an OOM kill. It must precede the exit event.
-    private func reportShortage(_ process: TaskProcess, _ exit: ChildTable.Exit) {
-        guard process.execID.isEmpty, exit.status != 0,
-            self.containers[process.containerID]?.group?.hasRunOutOfMemory == true
-        else { return }
+    /// Publishes an OOM event if a first process's cgroup had an OOM kill. It must precede the exit event.
+    private func reportShortage(_ process: TaskProcess) {
+        guard process.execID.isEmpty, self.containers[process.containerID]?.group?.hasRunOutOfMemory == true else {
+            return
+        }
         self.publisher.publish("/tasks/oom", ContainerdEvents.TaskOOM { $0.containerId = process.containerID })
     }
 

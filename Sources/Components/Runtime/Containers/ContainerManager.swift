@@ -114,6 +114,11 @@ struct ContainerManager: Sendable {
             guard record.state == .running || record.state == .created else {
                 throw RuntimeError(.failedPrecondition, "container \(id) is in state \(record.state.rawValue)")
             }
+            var resources = resources
+            // The swap limit includes memory, so the kernel refuses a memory limit above it.
+            if resources.memorySwapLimitInBytes == 0, record.config.linux.resources.memorySwapLimitInBytes != 0 {
+                resources.memorySwapLimitInBytes = resources.memoryLimitInBytes
+            }
             let json = try JSONFile.encode(OCISpecification.Resources(resources))
             _ = try await self.shims.find(record.sandboxID).call(
                 ShimTask.TaskService.update,
