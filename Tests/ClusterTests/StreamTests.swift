@@ -83,8 +83,8 @@ struct StreamTests {
 
     @Test func clientsAttach() throws {
         let output = try Self.cluster.output(of: Self.attaching)
-        #expect(output["websocket"] == "got websocket", "\(output)")
-        #expect(output["spdy"] == "got spdy", "\(output)")
+        #expect(output["websocket"] == "got websocket\nstatus 0", "\(output)")
+        #expect(output["spdy"] == "got spdy\nstatus 0", "\(output)")
         // The last output of a container that ends at once: all of it.
         #expect(output["end"] == "300008", "\(output["end"] ?? "")")
         #expect(output["log"] == "got websocket\ngot spdy", "\(output["log"] ?? "")")

@@ -173,7 +173,11 @@ struct ContainerSessions: Sendable {
 
     // MARK: attach
 
-    /// Connects a client to a running container's first process, until that ends.
+    /// The time for which output is still delivered after a client's input has ended, so that it sees the answer.
+    private static let lingerTime = Duration.seconds(1)
+
+    /// Connects a client to a running container's first process, until that ends. The end of the client's input ends
+    /// the session too, unless it closes the container's stdin.
     func attach(_ request: CRI.AttachRequest, _ streams: RemoteStreams) async -> CommandOutcome {
         do {
             let record = try self.records.runningContainer(request.containerId)
@@ -181,9 +185,12 @@ struct ContainerSessions: Sendable {
             let process = AddedProcess(shim: shim, containerID: record.id, id: "")
             let socket = try UnixSocket.connect(to: self.context.paths.attachSocket(record.id))
             try socket.setNonblocking(true)
-            let inputs = Task { await self.feed(process, of: record, from: streams) }
+            let output = Task { try await Self.deliver(socket, streams) }
+            let inputs = Task { await self.feed(process, of: record, from: streams) { output.cancel() } }
             defer { inputs.cancel() }
-            try await Self.deliver(socket, streams)
+            try await output.value
+            return .detached
+        } catch is CancellationError {
             return .detached
         } catch {
             return .failed("error attaching to container: \(error)")
@@ -207,7 +214,7 @@ struct ContainerSessions: Sendable {
         }
     }
 
-    private func feed(_ process: AddedProcess, of record: ContainerRecord, from streams: RemoteStreams) async {
+    private func feed(_ process: AddedProcess, of record: ContainerRecord, from streams: RemoteStreams, detach: @escaping @Sendable () -> Void) async {
         let config = record.config
         await withTaskGroup(of: Void.self) { group in
             if let resize = streams.resize {
@@ -220,8 +227,11 @@ struct ContainerSessions: Sendable {
             if let input = streams.input {
                 group.addTask {
                     await Self.copy(input, toPipe: self.context.paths.inputPipe(record.id))
+                    guard config.stdin, !Task.isCancelled else { return }
                     // With `stdinOnce`, the container's stdin closes when the first client's does.
-                    if config.stdinOnce, !config.tty, !Task.isCancelled { await process.closeInput() }
+                    if config.stdinOnce, !config.tty { return await process.closeInput() }
+                    try? await self.context.clock.sleep(for: Self.lingerTime)
+                    detach()
                 }
             }
         }

@@ -17,8 +17,10 @@ ages() { sed -E "s/ [0-9ms]+( \(x[0-9]+ over [0-9ms]+\))? +(kubelet|default-sche
 alike() { diff <(k describe pod pod | ages) <($MCTL describe pod pod | ages); }
 eventually alike && echo same
 echo "== attach"
-echo typed | timeout 120 kubectl debug pod -i --quiet --image=$image -c talk \
-    -- sh -c 'read x; echo got $x' 2>/dev/null
+# The end of the input would end the session.
+mkfifo $D/talk; exec 9<>$D/talk; echo typed >&9
+timeout 120 kubectl debug pod -i --quiet --image=$image -c talk \
+    -- sh -c 'read x; echo got $x' <&9 2>/dev/null
 echo "== refused"
 k patch pod pod --subresource=ephemeralcontainers     -p '{"spec":{"ephemeralContainers":[{"name":"look","image":"other"}]}}' | grep -oE 'existing.*'
 k debug pod --image=$image -c lost --target=none | grep -oE 'spec.ephemeral.*'

@@ -14,15 +14,18 @@ spec:
 YAML
 k apply -f $D/reader.yaml >/dev/null
 k wait --for=condition=Ready pod/reader --timeout=120s >/dev/null
+# Input from this pipe never ends, so that the session lasts however slow the answer is.
+mkfifo $D/typed; exec 9<>$D/typed
 for protocol in websocket spdy; do
     use_$protocol
     echo "== $protocol"
-    kubectl attach -i reader <<<$protocol >$D/$protocol 2>/dev/null & attached=$!
+    echo $protocol >&9; kubectl attach -i reader <&9 >$D/$protocol 2>/dev/null & attached=$!
     until_true grep got $D/$protocol; { kill -KILL $attached; wait $attached; } 2>/dev/null
     cat $D/$protocol
+    timeout 60 kubectl attach -i reader </dev/null 2>/dev/null; echo "status $?"
 done
 echo "== end"
-echo end | timeout 120 kubectl attach -i reader 2>/dev/null | wc -c
+echo end >&9; timeout 120 kubectl attach -i reader <&9 2>/dev/null | wc -c
 echo "== log"; k logs reader | head -2
 echo "== run"
 use_websocket
