@@ -11,7 +11,7 @@ import Transport
 
 /// What users read of a pull that fails: the cause, and what to do about it.
 @Suite(.timeLimit(.minutes(1))) struct RegistryFailureTests {
-    /// Answers every request alike.
+    /// Answers every request alike, except that it has nothing under a digest.
     private struct Answer: HTTPHandler {
         var status = 200
         var headers: HTTPHeaders = [:]
@@ -19,8 +19,9 @@ import Transport
 
         func handle(_ request: HTTPServerRequest, _ response: HTTPResponseWriter) async {
             var headers = self.headers
+            let status = request.head.path.contains("sha256:") ? 404 : self.status
             headers.set("content-length", "\(self.body.utf8.count)")
-            try? await response.sendHead(status: self.status, headers: headers)
+            try? await response.sendHead(status: status, headers: headers)
             try? await response.write(ByteBuffer(string: self.body))
             try? await response.finish()
         }
@@ -134,5 +135,31 @@ import Transport
         let reason = "dial tcp 127.0.0.1:1: connect: connection refused"
         #expect(error?.message == "127.0.0.1:1/app:v1: cannot reach 127.0.0.1:1: \(reason)")
         #expect(error?.code == .unavailable)
+    }
+
+    @Test func aMissingPartIsNotTakenForAMissingTag() async throws {
+        let digest = ImageDigest(of: [])
+        let part = #"{"size":1,"digest":"\#(digest)"}"#
+        let index = Answer(body: #"{"schemaVersion":2,"manifests":[\#(part)]}"#)
+        #expect(try await self.message(index) == "HOST/app:v1: not found: HOST has no manifest \(digest)")
+        let manifest = Answer(body: #"{"schemaVersion":2,"config":\#(part),"layers":[]}"#)
+        #expect(try await self.message(manifest) == "HOST/app:v1: not found: HOST has no blob \(digest)")
+    }
+
+    @Test func whatIsNoImageIsNamed() async throws {
+        let type = "application/vnd.cncf.helm.config.v1+json"
+        let config = #"{"mediaType":"\#(type)","size":1,"digest":"\#(ImageDigest(of: []))"}"#
+        let chart = Answer(body: #"{"schemaVersion":2,"config":\#(config),"layers":[]}"#)
+        #expect(try await self.message(chart) == "HOST/app:v1: not a container image, but \(type)")
+        #expect(try await self.message(Answer(body: #"{"schemaVersion":1}"#)).contains("obsolete schema 1"))
+        #expect(try await self.message(Answer(body: "\n<html>")).contains("sent a web page for tag v1"))
+    }
+
+    @Test func theRegistrysOwnReasonIsShown() async throws {
+        let answer = Answer(status: 412, body: #"{"errors":[{"code":"DENIED","message":"not\nsigned"}]}"#)
+        #expect(
+            try await self.message(answer)
+                == "HOST/app:v1: the registry returned status 412 for tag v1; the registry says: not signed"
+        )
     }
 }

@@ -65,6 +65,19 @@ package struct ImageManifest: Codable, Sendable {
         return silent.count == 1 ? silent.first : nil
     }
 
+    /// Throws if the manifest is that of something which cannot be run, such as a Helm chart or a signature.
+    func checkIsImage(_ subject: String) throws {
+        if self.schemaVersion == 1 {
+            let text = "the manifest has Docker's obsolete schema 1; push the image again with a current tool"
+            throw RuntimeError(.failedPrecondition, "\(subject): \(text)")
+        }
+        let images = ["application/vnd.oci.image.config.", "application/vnd.docker.container.image."]
+        guard let type = self.config?.mediaType, type.hasPrefix("application/vnd."),
+            !images.contains(where: { type.hasPrefix($0) })
+        else { return }
+        throw RuntimeError(.failedPrecondition, "\(subject): not a container image, but \(type.prefix(128))")
+    }
+
     /// Returns the variant for this machine, or throws an error that lists the available platforms.
     func variantForThisMachine(of subject: String) throws -> ImageDescriptor {
         if let variant = self.variant(for: .current) { return variant }

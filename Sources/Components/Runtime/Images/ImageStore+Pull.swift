@@ -51,6 +51,7 @@ extension ImageStore {
             digest = try await self.storeManifest(variant.digest.description, client)
             manifest = try self.manifest(digest)
         }
+        try manifest.checkIsImage("\(reference)")
         guard let config = manifest.config, let layers = manifest.layers else {
             throw RuntimeError(.corrupt, "\(reference): manifest \(digest) has no configuration or no layers")
         }

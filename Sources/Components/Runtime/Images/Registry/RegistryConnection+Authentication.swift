@@ -53,7 +53,7 @@ extension RegistryConnection {
         if isExchange { headers.set("content-type", "application/x-www-form-urlencoded") }
         let response = try await self.send(url, headers, form: isExchange ? form : nil)
         guard response.status == 200 else {
-            if response.status == 401 || response.status == 403 { throw self.denial(response.status) }
+            if response.status == 401 || response.status == 403 { throw await self.denial(response) }
             throw RuntimeError(
                 .unavailable,
                 "\(self.reference): token service \(realm) returned status \(response.status)"

@@ -5,9 +5,23 @@ internal import Transport
 /// Registry errors, worded for the people who named the image, supplied the credentials or run the node.
 extension RegistryConnection {
     private struct Refusal: Codable {
-        struct Entry: Codable { var code: String? }
+        struct Entry: Codable {
+            var code: String?
+            var message: String?
+        }
 
         var errors: [Entry]?
+
+        init(_ response: HTTPClientResponse) async {
+            guard let body = try? await response.body.collect(upTo: 64 << 10) else { return }
+            self.errors = (try? JSONFile.decode(Refusal.self, from: Array(body.readableBytesView), "refusal"))?.errors
+        }
+
+        /// The registry's own explanation, to be appended to a message. It may name a quota or a policy.
+        var reason: String {
+            let bytes = (self.errors?.first?.message ?? "").utf8.prefix(300).map { max($0, UInt8(ascii: " ")) }
+            return bytes.isEmpty ? "" : "; the registry says: \(String(decoding: bytes, as: UTF8.self))"
+        }
     }
 
     /// Explains a connection failure. Any other error is returned unchanged.
@@ -23,49 +37,62 @@ extension RegistryConnection {
             let text = "\(self.reference): \(place) speaks HTTP, not HTTPS; say so in \(settings): \(line)"
             return RuntimeError(.failedPrecondition, text)
         case .untrustedCertificate?:
+            // The settings do not apply to a token service or the target of a redirect.
+            let remedy =
+                url.origin == self.host.root.origin
+                ? "set its CA in \(settings): ca = \"FILE.pem\"" : "add its CA to those that the machine trusts"
             let text =
                 "\(self.reference): the certificate of \(place) is not trusted (unknown authority, expired, or for "
-                + "another name); set its CA in \(settings): ca = \"FILE.pem\""
+                + "another name); \(remedy)"
             return RuntimeError(.failedPrecondition, text)
         case nil: break
         }
-        if transport.code == .timedOut {
-            return RuntimeError(.unavailable, "\(self.reference): \(place) timed out")
-        }
-        return RuntimeError(.unavailable, "\(self.reference): cannot reach \(place): \(transport)")
+        let text =
+            switch transport.code {
+            case .timedOut: "\(place) timed out"
+            case .connectionLost, .streamReset: "\(place) broke off: \(transport)"
+            case .bodyTooLarge, .malformed: "\(place) sent an unusable response: \(transport)"
+            default: "cannot reach \(place): \(transport)"
+            }
+        return RuntimeError(.unavailable, "\(self.reference): \(text)")
     }
 
     /// Returns the error for an unexpected response status.
-    func refusal(_ response: HTTPClientResponse, at url: HTTPURL) async -> RuntimeError {
-        let name = "\(self.reference)"
-        switch response.status {
-        case 401, 403: return self.denial(response.status)
+    /// - Parameters:
+    ///   - subject: what was asked for, such as `tag v1` or `blob sha256:…`.
+    ///   - url: the address that answered, after any redirects.
+    func refusal(_ response: HTTPClientResponse, of subject: String, at url: HTTPURL) async -> RuntimeError {
+        let (name, status) = ("\(self.reference)", response.status)
+        if status == 401 || status == 403, url.origin == self.host.root.origin { return await self.denial(response) }
+        let refusal = await Refusal(response)
+        switch status {
         case 404:
-            let body = try? await response.body.collect(upTo: 64 << 10)
-            let refusal = body.flatMap { body in
-                try? JSONFile.decode(Refusal.self, from: Array(body.readableBytesView), "refusal")
-            }
-            let isRepositoryUnknown = refusal?.errors?.contains { $0.code == "NAME_UNKNOWN" } == true
-            let version = self.reference.digest.map { "content \($0)" } ?? "tag \(self.reference.remoteName)"
-            let what = isRepositoryUnknown ? "repository \(self.reference.repository)" : version
+            let isRepositoryUnknown = refusal.errors?.contains { $0.code == "NAME_UNKNOWN" } == true
+            let what = isRepositoryUnknown ? "repository \(self.reference.repository)" : subject
             return RuntimeError(.notFound, "\(name): not found: \(self.reference.registry) has no \(what)")
-        case 400 where !url.isSecure:
+        case 400 where !url.isSecure && refusal.errors == nil:
             return RuntimeError(.failedPrecondition, "\(name): \(url.origin) returned status 400; it may require HTTPS")
         case 407:
             let remedy = "put the right ones into HTTP_PROXY, as http://USER:PASSWORD@HOST:PORT"
             return RuntimeError(.failedPrecondition, "\(name): the proxy wants credentials (407): \(remedy)")
-        case 429: return RuntimeError(.unavailable, "\(name): rate limited by the registry (429); try again later")
-        default: return RuntimeError(.unavailable, "\(name): the registry returned status \(response.status)")
+        case 429:
+            let text = "\(name): rate limited by the registry (429); try again later"
+            return RuntimeError(.unavailable, text + refusal.reason)
+        default:
+            let isOwn = url.origin == self.host.root.origin
+            let who = isOwn ? "the registry" : "\(url.origin), to which the registry redirects,"
+            return RuntimeError(.unavailable, "\(name): \(who) returned status \(status) for \(subject)\(refusal.reason)")
         }
     }
 
     /// Returns the error for a 401 or 403. Some registries also answer that for an image that does not exist.
-    func denial(_ status: Int) -> RuntimeError {
+    func denial(_ response: HTTPClientResponse) async -> RuntimeError {
         let text =
             self.credentials == nil
             ? "the image does not exist, or the registry wants credentials: name a Secret with them in the pod's "
                 + "imagePullSecrets"
             : "the registry refuses the credentials of the pull secret, or they are not for this image"
-        return RuntimeError(.failedPrecondition, "\(self.reference): \(text) (\(status))")
+        let reason = await Refusal(response).reason
+        return RuntimeError(.failedPrecondition, "\(self.reference): \(text) (\(response.status))\(reason)")
     }
 }

@@ -35,12 +35,18 @@ final class RegistryConnection: Sendable {
 
     /// A manifest or index, by tag or digest; the bytes have been checked against the digest if it is one.
     func manifest(_ name: String) async throws -> [UInt8] {
-        let response = try await self.get("manifests/\(name)", accept: Self.manifestTypes, timeout: Self.requestTimeout)
+        let subject = ImageDigest(name) == nil ? "tag \(name)" : "manifest \(name)"
+        let (path, types) = ("manifests/\(name)", Self.manifestTypes)
+        let response = try await self.get(path, for: subject, accept: types, timeout: Self.requestTimeout)
         let bytes: [UInt8]
         do {
             bytes = Array(try await response.body.collect(upTo: 4 << 20).readableBytesView)
         } catch {
             throw self.failure(at: self.host.root, error)
+        }
+        if bytes.first(where: { $0 > UInt8(ascii: " ") }) == UInt8(ascii: "<") {
+            let text = "\(self.host.root.origin) sent a web page for \(subject): it is not a registry, or a proxy answered"
+            throw RuntimeError(.failedPrecondition, "\(self.reference): \(text)")
         }
         if let expected = ImageDigest(name), ImageDigest(of: bytes) != expected {
             throw RuntimeError(.corrupt, "digest mismatch in the registry's response for \(expected)")
@@ -52,7 +58,7 @@ final class RegistryConnection: Sendable {
     /// enforce a timeout.
     func blob(_ digest: ImageDigest, from offset: Int64) async throws -> (body: HTTPBody, isPart: Bool) {
         let range = offset == 0 ? nil : "bytes=\(offset)-"
-        let response = try await self.get("blobs/\(digest)", accept: ["*/*"], range: range, timeout: nil)
+        let response = try await self.get("blobs/\(digest)", for: "blob \(digest)", accept: ["*/*"], range: range, timeout: nil)
         return (response.body, response.status == 206)
     }
 
@@ -67,25 +73,24 @@ final class RegistryConnection: Sendable {
 
     // MARK: requests
 
-    private func get(_ path: String, accept: [String], range: String? = nil, timeout: Duration?) async throws
-        -> HTTPClientResponse
-    {
+    /// - Parameter subject: the name of the content in error messages.
+    private func get(_ path: String, for subject: String, accept: [String], range: String? = nil, timeout: Duration?) async throws -> HTTPClientResponse {
         let url = self.host.url("\(self.reference.repository)/\(path)", of: self.reference.registry)
         var headers: HTTPHeaders = ["user-agent": "martlet"]
         // Some proxies forward only one of several fields with the same name.
         headers.append("accept", accept.joined(separator: ", "))
         if let range { headers.append("range", range) }
-        var response = try await self.follow(url, plain: headers, timeout: timeout)
+        var (response, source) = try await self.follow(url, plain: headers, timeout: timeout)
         if response.status == 401 {
             try await self.authenticate(response.headers.all("www-authenticate"), on: url)
-            response = try await self.follow(url, plain: headers, timeout: timeout)
+            (response, source) = try await self.follow(url, plain: headers, timeout: timeout)
         }
         if response.status == 200 || response.status == 206 && range != nil { return response }
-        throw await self.refusal(response, at: url)
+        throw await self.refusal(response, of: subject, at: source)
     }
 
     private func follow(_ first: HTTPURL, plain: HTTPHeaders, timeout: Duration?) async throws
-        -> HTTPClientResponse
+        -> (response: HTTPClientResponse, source: HTTPURL)
     {
         var url = first
         for _ in 0...Self.redirectsMax {
@@ -99,7 +104,7 @@ final class RegistryConnection: Sendable {
             }
             let response = try await self.send(url, headers, timeout: timeout)
             guard (300...399).contains(response.status), let location = response.headers.first("location") else {
-                return response
+                return (response, url)
             }
             guard let next = url.resolve(location), next.isSecure || !url.isSecure else {
                 throw RuntimeError(.unavailable, "\(self.reference): redirected to \(location)")
