@@ -39,6 +39,8 @@ package struct ClusterLayout: Hashable, Sendable {
     var wireGuardKey: String { "\(self.pki)/wireguard.key" }
     /// The API servers that a worker knew last.
     var apiServers: SavedLines { SavedLines(path: "\(self.dataDirectory)/api-servers") }
+    /// The pod CIDRs that the node had last.
+    var podRanges: SavedLines { SavedLines(path: "\(self.dataDirectory)/pod-cidrs") }
     /// The other members that a control plane's store knew last, each as its name and its client URL.
     var otherMembers: SavedLines { SavedLines(path: "\(self.dataDirectory)/store-members") }
     /// The proxy variables that a start in the background has seen.

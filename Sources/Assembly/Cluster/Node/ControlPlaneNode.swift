@@ -78,9 +78,11 @@ final class ControlPlaneNode: Sendable {
         }
     }
 
-    /// Runs the controllers or the node, from the moment when the API server first serves.
+    /// Runs the controllers or the node, from the moment when the API server first serves. A node with
+    /// static pods waits only for a while, since the store may lack a quorum.
     private func runClients(didBecomeReady: @escaping @Sendable () async throws -> Void) async throws {
-        try await self.process.board.wait(on: self.clock) { $0[.api].hasStarted }
+        let offline = self.process.role == .node ? OfflineStart(self.options, clock: self.clock) : nil
+        try await self.process.board.wait(on: self.clock) { $0[.api].hasStarted || offline?.readyOptions != nil }
         try await withThrowingTaskGroup(of: Void.self) { group in
             group.addPart("certificate renewal") { await CertificateRenewal(self.identity).run(clock: self.clock) }
             group.addPart("CA rotation") {

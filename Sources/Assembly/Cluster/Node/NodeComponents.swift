@@ -36,22 +36,42 @@ struct NodeComponents: Sendable {
     func run(didBecomeReady: @escaping @Sendable () -> Void) async throws {
         guard self.options.isMultiNode else { return try await self.serve(didBecomeReady) }
         var node = self
-        node.options = try await self.console.step("pod CIDR") { try await self.registration.register() }
+        let isOffline: Bool
+        (node.options, isOffline) = try await self.console.step("pod CIDR") { try await self.findPodRanges() }
+        if isOffline {
+            self.logger.warning("the API server does not answer: running static pods until it does")
+            // The wait may be long, and a component that ends meanwhile must not take the kubelet with it.
+            self.supervisor.didStart()
+        }
         try await node.stopPodsOfFormerRange()
-        try await node.serve(didBecomeReady)
+        try await node.serve(isOffline: isOffline, didBecomeReady)
     }
 
-    private func serve(_ didBecomeReady: @escaping @Sendable () -> Void) async throws {
+    /// Returns the options with the pod CIDRs from the API server or, for an `OfflineStart`, with the last ones.
+    private func findPodRanges() async throws -> (ClusterOptions, isOffline: Bool) {
+        try await withThrowingTaskGroup(of: (ClusterOptions, isOffline: Bool).self) { group in
+            group.addTask { (try await self.registration.register(), false) }
+            group.addTask { (try await OfflineStart(self.options, clock: self.clock).wait(), true) }
+            defer { group.cancelAll() }
+            guard let first = try await group.next() else { throw CancellationError() }
+            return first
+        }
+    }
+
+    private func serve(isOffline: Bool = false, _ didBecomeReady: @escaping @Sendable () -> Void) async throws {
         var readiness = NodeReadiness(name: self.options.nodeName, client: self.registration.client, clock: self.clock)
         readiness.awaitsNetwork = self.options.hasExternalNetwork || self.options.externalRuntime != nil
-        let last = try await readiness.formerReport()
+        let last = isOffline ? nil : try await readiness.formerReport()
         let components = try await self.components()
         try await withThrowingTaskGroup(of: Void.self) { [readiness] group in
             for (name, run) in components {
                 group.addTask { try await self.supervisor.run(name, logger: self.logger.of(name), run) }
             }
             group.addTask {
-                try await self.console.step("node") { try await readiness.wait(after: last) }
+                try await self.console.step("node") {
+                    if isOffline { _ = try await self.registration.register() }
+                    try await readiness.wait(after: last)
+                }
                 await ControlPlaneNode.attempt(self.logger) { try await self.registration.applyMarks(isFirst: true) }
                 didBecomeReady()
             }

@@ -32,13 +32,17 @@ struct NodeRegistration: Sendable {
             var reason = "no pod CIDR yet: the controllers have no leader, or a range of --pod-cidr is used up"
             do {
                 let node = try await self.node()
-                try await self.mark(node)
                 options.assignedPodRanges = self.podRanges(of: node)
-                if !options.assignedPodRanges.isEmpty || !self.needsRange {
+                await ControlPlaneNode.attempt(self.logger) { [ranges = options.assignedPodRanges] in
+                    try ClusterLayout(self.options).podRanges.write(ranges.map(\.description))
+                }
+                try await self.mark(node)
+                if !options.assignedPodRanges.isEmpty || !self.options.needsPodRange {
                     self.logger.succeeded(to: "register node", self.options.nodeName)
                     return options
                 }
             } catch {
+                try Task.checkCancellation()
                 reason = "\(error)"
             }
             self.logger.failed(to: "register node", self.options.nodeName, cause: reason, patience: .seconds(10))
@@ -55,7 +59,7 @@ struct NodeRegistration: Sendable {
         try await informers.run(passingEvery: NodeComponents.followInterval) {
             guard let node = nodes.get(key) else { return }
             let ranges = self.podRanges(of: node)
-            if self.needsRange, !ranges.isEmpty, ranges != registered.assignedPodRanges {
+            if self.options.needsPodRange, !ranges.isEmpty, ranges != registered.assignedPodRanges {
                 throw BootstrapError(.notReady, "the node's pod CIDR has changed to \(FamilyList.text(ranges))")
             }
             await ControlPlaneNode.attempt(self.logger) { try await self.mark(node) }
@@ -80,9 +84,6 @@ struct NodeRegistration: Sendable {
             } catch let error as StatusError where error.status.code == 409 && attempt < 5 {}
         }
     }
-
-    /// False if no Martlet component uses the pod CIDR, as when a CNI provider manages addresses by itself.
-    private var needsRange: Bool { !self.options.hasExternalNetwork || !self.options.skippedPhases.contains(.proxy) }
 
     /// The node's pod CIDRs in the order of the cluster's families; none unless it has one of each.
     private func podRanges(of node: CoreV1.Node) -> [CIDR] {
@@ -119,6 +120,11 @@ struct NodeRegistration: Sendable {
         guard !labels.isEmpty || !annotations.isEmpty else { return }
         try await self.client.mark(node: node.metadata.name, labels: labels, annotations: annotations)
     }
+}
+
+extension ClusterOptions {
+    /// False if no Martlet component uses the pod CIDR, as when a CNI provider manages addresses by itself.
+    var needsPodRange: Bool { !self.hasExternalNetwork || !self.skippedPhases.contains(.proxy) }
 }
 
 extension KubernetesClient {

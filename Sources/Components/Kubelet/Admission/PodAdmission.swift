@@ -22,12 +22,29 @@ struct PodAdmission: Sendable {
         if let refusal = self.sysctls.refusal(of: pod) { return refusal }
         guard pod.status.startTime == nil else { return nil }
         do {
-            guard let node = try await self.cluster.node(self.context.node.name) else { return nil }
+            guard let node = try await self.node(for: pod) else { return nil }
             return GuardedWork(pod: pod).run { NodeFit(node: node, others: others).refusal(of: pod) }
         } catch {
             // The pod is admitted anyway, because it may be the static pod of the API server itself.
             self.context.logger.debug("failed to get Node", metadata: [LogKey.error: "\(error)"])
             return nil
+        }
+    }
+
+    /// The time for which a static pod waits for an API server that may be away.
+    private static let staticPodPatience = Duration.seconds(2)
+
+    private func node(for pod: CoreV1.Pod) async throws -> CoreV1.Node? {
+        let name = self.context.node.name
+        guard StaticPod.isStatic(pod) else { return try await self.cluster.node(name) }
+        return try await withThrowingTaskGroup(of: CoreV1.Node?.self) { group in
+            group.addTask { try await self.cluster.node(name) }
+            group.addTask {
+                try await self.context.clock.sleep(for: Self.staticPodPatience)
+                return nil
+            }
+            defer { group.cancelAll() }
+            return try await group.next() ?? nil
         }
     }
 

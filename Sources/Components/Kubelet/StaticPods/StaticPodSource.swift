@@ -4,6 +4,7 @@ internal import KubernetesClient
 internal import Linux
 internal import Logging
 internal import Logs
+internal import Synchronization
 internal import Wire
 
 /// Runs the pods of the manifest directory, and publishes their mirror pods to the API server.
@@ -13,6 +14,8 @@ final class StaticPodSource: Sendable {
     private let pods: PodManager
     private let client: KubernetesClient?
     private let cluster: APICluster?
+    /// True if all pods had their mirrors at the last attempt.
+    private let areShown = Mutex(false)
 
     private static let interval = Duration.seconds(5)
     private static let retryInterval = Duration.seconds(1)
@@ -25,22 +28,15 @@ final class StaticPodSource: Sendable {
         self.cluster = cluster
     }
 
-    /// Follows the directory until cancelled.
+    /// Follows the directory until cancelled. The mirrors have a task of their own, because the API server may not
+    /// answer.
     func run() async {
+        let (scans, scanned) = AsyncStream.makeStream(of: [CoreV1.Pod].self, bufferingPolicy: .bufferingNewest(1))
+        async let _ = self.showMirrors(scans)
         while !Task.isCancelled {
-            let wanted = await self.scan()
-            var areShown = true
-            if self.client != nil {
-                for pod in wanted {
-                    let name = "\(pod.metadata.namespace)/\(pod.metadata.name)"
-                    if await self.showMirror(of: pod) {
-                        self.context.logger.succeeded(to: "sync mirror pod", name)
-                    } else {
-                        areShown = false
-                    }
-                }
-            }
+            scanned.yield(await self.scan())
             // At first the node itself may not be registered yet.
+            let areShown = self.areShown.withLock { $0 }
             try? await self.context.clock.tick(every: areShown ? Self.interval : Self.retryInterval)
         }
     }
@@ -96,6 +92,20 @@ final class StaticPodSource: Sendable {
     }
 
     // MARK: Mirrors
+
+    private func showMirrors(_ scans: AsyncStream<[CoreV1.Pod]>) async {
+        for await pods in scans {
+            var areShown = true
+            for pod in pods {
+                if await self.showMirror(of: pod) {
+                    self.context.logger.succeeded(to: "sync mirror pod", "\(pod.metadata.namespace)/\(pod.metadata.name)")
+                } else {
+                    areShown = false
+                }
+            }
+            self.areShown.withLock { $0 = areShown }
+        }
+    }
 
     /// Publishes the mirror pod; returns true if it exists.
     private func showMirror(of pod: CoreV1.Pod) async -> Bool {

@@ -1,0 +1,36 @@
+internal import Core
+internal import Linux
+
+/// The start of a node whose API server is away, so that its static pods run. It uses the pod CIDR that it had last.
+struct OfflineStart: Sendable {
+    /// The time for which the node waits for the API server first.
+    private static let patience = Duration.seconds(5)
+
+    private let options: ClusterOptions
+    private let clock: any WallClock
+    private let due: Instant
+
+    /// Begins to wait.
+    init(_ options: ClusterOptions, clock: any WallClock) {
+        (self.options, self.clock, self.due) = (options, clock, clock.steady() + Self.patience)
+    }
+
+    /// The options to start with, once the node has waited long enough; nil while it lacks manifests or a pod CIDR.
+    var readyOptions: ClusterOptions? {
+        let layout = ClusterLayout(self.options)
+        guard self.options.isMultiNode, self.clock.steady() >= self.due,
+            (try? Files.names(in: layout.manifests))?.isEmpty == false
+        else { return nil }
+        var options = self.options
+        options.assignedPodRanges = layout.podRanges.lines.compactMap(CIDR.init(network:))
+        return options.assignedPodRanges.isEmpty && options.needsPodRange ? nil : options
+    }
+
+    /// Waits for `readyOptions`.
+    func wait() async throws -> ClusterOptions {
+        while true {
+            if let options = self.readyOptions { return options }
+            try await self.clock.sleep(for: .seconds(1))
+        }
+    }
+}
