@@ -177,27 +177,40 @@ package struct TreeWriter {
         path.isEmpty ? self.root : try Descriptor(inRoot: self.root, path: path, [.directory])
     }
 
+    /// The limit for links that lead to further links, the same as the kernel's.
+    private static let linksMax = 40
+
     /// Opens a directory, making what is missing. That includes the target of a link on the way.
-    private mutating func open(_ path: String) throws(SyscallError) -> Descriptor {
+    private mutating func open(_ path: String, afterLinks links: Int = 0) throws(SyscallError) -> Descriptor {
+        if let directory = try self.present(path) { return directory }
+        guard links < Self.linksMax else { throw SyscallError(call: "openat2", object: path, errno: ELOOP) }
+        var (directory, parent) = (self.root, "")
+        for name in Self.parts(path).map(String.init) {
+            let place = parent.isEmpty ? name : "\(parent)/\(name)"
+            // A `..` is always found here, by the only lookup that knows where it has to stop.
+            if let found = try name == ".." ? self.existing(place) : self.present(place) {
+                directory = found
+            } else if let target = Files.linkTarget("/proc/self/fd/\(directory.number)/\(name)") {
+                directory = try self.open(target.hasPrefix("/") ? target : "\(parent)/\(target)", afterLinks: links + 1)
+            } else {
+                let made = try self.makeDirectory(name, in: directory, place)
+                try self.apply(Attributes(mode: 0o755), to: made.directory)
+                if !made.replacesDeletion { self.undescribed.insert(place) }
+                directory = made.directory
+            }
+            parent = place
+        }
+        return directory
+    }
+
+    /// Opens a directory; nil if there is nothing or another file type.
+    private func present(_ path: String) throws(SyscallError) -> Descriptor? {
         do throws(SyscallError) {
             return try self.existing(path)
         } catch {
             guard error.isNotFound || error.errno == ENOTDIR else { throw error }
+            return nil
         }
-        let parent = path.contains("/") ? Files.parent(path) : ""
-        let above = try self.open(parent)
-        let name = String(path[(path.lastIndex(of: "/").map { path.index(after: $0) } ?? path.startIndex)...])
-        // Only a lookup from the root knows where `..` has to stop.
-        if name == ".." { return try self.existing(path) }
-        if let target = Files.linkTarget("/proc/self/fd/\(above.number)/\(name)") {
-            // A loop of links ends here with ELOOP.
-            let followed = target.hasPrefix("/") ? target : "\(parent)/\(target)"
-            return try self.open(Self.parts(followed).joined(separator: "/"))
-        }
-        let (directory, replacesDeletion) = try self.makeDirectory(name, in: above, path)
-        try self.apply(Attributes(mode: 0o755), to: directory)
-        if !replacesDeletion { self.undescribed.insert(path) }
-        return directory
     }
 
     /// Opens a directory, creating it if necessary. A directory that replaces a whiteout is made opaque.
