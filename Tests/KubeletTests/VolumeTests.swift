@@ -277,7 +277,10 @@ struct VolumeTests {
             let fields = PodFields(pod: pod, node: SimulatedPod.node, podIPs: [])
             var builder = PayloadBuilder(fields: fields, references: ReferencedObjects())
             for projection in projections {
-                builder.tokens[projection] = .init(text: projection.audience, refreshAt: .init(nanosecondsSinceEpoch: 0))
+                builder.tokens[projection] = .init(
+                    text: projection.audience,
+                    refreshAt: .init(nanosecondsSinceEpoch: 0)
+                )
             }
             return try builder.payload(of: source)?.files["token"]
         }
@@ -286,7 +289,9 @@ struct VolumeTests {
         #expect(try token(pod) == .init(bytes: bytes, mode: 0o644))
         pod.spec.securityContext = CoreV1.PodSecurityContext { $0.runAsUser = 1500 }
         #expect(try token(pod) == .init(bytes: bytes, mode: 0o600, user: 1500))
-        pod.spec.initContainers = [CoreV1.Container { $0.securityContext = CoreV1.SecurityContext { $0.runAsUser = 0 } }]
+        pod.spec.initContainers = [
+            CoreV1.Container { $0.securityContext = CoreV1.SecurityContext { $0.runAsUser = 0 } }
+        ]
         #expect(try token(pod) == .init(bytes: bytes, mode: 0o644))
         pod.spec.securityContext?.fsGroup = 700
         #expect(try token(pod) == .init(bytes: bytes, mode: 0o600))

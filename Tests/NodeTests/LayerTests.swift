@@ -243,7 +243,9 @@ import Testing
     @Test(arguments: [(0, true), (513, false), (514, true), (700, true), (1024, true), (1100, true)])
     func aLayerMayLackItsPadding(length: Int, isWhole: Bool) throws {
         try self.withScratch { path in
-            try self.shell("cd \(path)/in; echo 1 >a; tar --format=ustar -cf ../layer a; truncate -s \(length) ../layer")
+            try self.shell(
+                "cd \(path)/in; echo 1 >a; tar --format=ustar -cf ../layer a; truncate -s \(length) ../layer"
+            )
             let content = try? LayerExtractor.extract(archive: path + "/layer", to: path + "/out")
             let digest = ImageDigest(of: try Files.read(path + "/layer"))
             #expect(content?.diffID == (isWhole ? digest : nil))

@@ -93,7 +93,8 @@ extension OwnedDirectory {
             summary: "the cluster's objects, keys, images and logs",
             names: [
                 "pki", "store", "images", "kubelet", "manifests", "cni", "logs", "audit", "shim", "node-flags",
-                "api-servers", "store-members", "before-upgrade", "nodes", "volumes", "crashes", "user-kubeconfigs",
+                "api-servers", "pod-cidrs", "store-members", "before-upgrade", "nodes", "volumes", "crashes",
+                "user-kubeconfigs",
                 "journal-unit", "proxy", "last-backup",
                 // The runtime's records, with what containers have written.
                 "sandboxes", "containers",

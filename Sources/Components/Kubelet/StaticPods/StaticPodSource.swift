@@ -98,7 +98,10 @@ final class StaticPodSource: Sendable {
             var areShown = true
             for pod in pods {
                 if await self.showMirror(of: pod) {
-                    self.context.logger.succeeded(to: "sync mirror pod", "\(pod.metadata.namespace)/\(pod.metadata.name)")
+                    self.context.logger.succeeded(
+                        to: "sync mirror pod",
+                        "\(pod.metadata.namespace)/\(pod.metadata.name)"
+                    )
                 } else {
                     areShown = false
                 }

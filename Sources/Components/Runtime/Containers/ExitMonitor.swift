@@ -77,7 +77,8 @@ final class ExitMonitor: Sendable {
         guard !self.isRetired.load(ordering: .acquiring) else { return }
         guard let record = self.records.containers[id], record.state != .exited else { return }
         // As with containerd, the kill of any of the container's processes counts, whatever the first one exits with.
-        let wasKilledForMemory = CgroupUsage.outOfMemoryKills(group: record.cgroup, layout: self.context.host.cgroups) > 0
+        let wasKilledForMemory =
+            CgroupUsage.outOfMemoryKills(group: record.cgroup, layout: self.context.host.cgroups) > 0
         let why = reason ?? (wasKilledForMemory ? "OOMKilled" : status == 0 ? "Completed" : "Error")
         let isWritten = self.records.containers.note(id) { record in
             guard record.state != .exited else { return }

@@ -214,7 +214,12 @@ struct ContainerSessions: Sendable {
         }
     }
 
-    private func feed(_ process: AddedProcess, of record: ContainerRecord, from streams: RemoteStreams, detach: @escaping @Sendable () -> Void) async {
+    private func feed(
+        _ process: AddedProcess,
+        of record: ContainerRecord,
+        from streams: RemoteStreams,
+        detach: @escaping @Sendable () -> Void
+    ) async {
         let config = record.config
         await withTaskGroup(of: Void.self) { group in
             if let resize = streams.resize {

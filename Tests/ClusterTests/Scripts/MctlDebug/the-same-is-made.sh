@@ -84,10 +84,12 @@ for profile in $profiles; do
 done
 kubectl get pods -o json | python3 $D/spec.py nodes
 echo "== attached"
+# The end of the input would end the session.
+mkfifo $D/attached; exec 9<>$D/attached
 for program in kubectl $MCTL; do
     for words in 'read x; echo got $x' 'read x; sleep 1; echo slow $x'; do
-        echo typed | timeout 120 $program debug rich -i --quiet --profile=general \
-            --image=$image -- sh -c "$words" 2>/dev/null
+        echo typed >&9; timeout 120 $program debug rich -i --quiet --profile=general \
+            --image=$image -- sh -c "$words" <&9 2>/dev/null
         echo "status $?"
     done
 done

@@ -81,7 +81,10 @@ extension RegistryConnection {
         default:
             let isOwn = url.origin == self.host.root.origin
             let who = isOwn ? "the registry" : "\(url.origin), to which the registry redirects,"
-            return RuntimeError(.unavailable, "\(name): \(who) returned status \(status) for \(subject)\(refusal.reason)")
+            return RuntimeError(
+                .unavailable,
+                "\(name): \(who) returned status \(status) for \(subject)\(refusal.reason)"
+            )
         }
     }
 

@@ -45,7 +45,8 @@ final class RegistryConnection: Sendable {
             throw self.failure(at: self.host.root, error)
         }
         if bytes.first(where: { $0 > UInt8(ascii: " ") }) == UInt8(ascii: "<") {
-            let text = "\(self.host.root.origin) sent a web page for \(subject): it is not a registry, or a proxy answered"
+            let text =
+                "\(self.host.root.origin) sent a web page for \(subject): it is not a registry, or a proxy answered"
             throw RuntimeError(.failedPrecondition, "\(self.reference): \(text)")
         }
         if let expected = ImageDigest(name), ImageDigest(of: bytes) != expected {
@@ -58,7 +59,13 @@ final class RegistryConnection: Sendable {
     /// enforce a timeout.
     func blob(_ digest: ImageDigest, from offset: Int64) async throws -> (body: HTTPBody, isPart: Bool) {
         let range = offset == 0 ? nil : "bytes=\(offset)-"
-        let response = try await self.get("blobs/\(digest)", for: "blob \(digest)", accept: ["*/*"], range: range, timeout: nil)
+        let response = try await self.get(
+            "blobs/\(digest)",
+            for: "blob \(digest)",
+            accept: ["*/*"],
+            range: range,
+            timeout: nil
+        )
         return (response.body, response.status == 206)
     }
 
@@ -74,7 +81,9 @@ final class RegistryConnection: Sendable {
     // MARK: requests
 
     /// - Parameter subject: the name of the content in error messages.
-    private func get(_ path: String, for subject: String, accept: [String], range: String? = nil, timeout: Duration?) async throws -> HTTPClientResponse {
+    private func get(_ path: String, for subject: String, accept: [String], range: String? = nil, timeout: Duration?)
+        async throws -> HTTPClientResponse
+    {
         let url = self.host.url("\(self.reference.repository)/\(path)", of: self.reference.registry)
         var headers: HTTPHeaders = ["user-agent": "martlet"]
         // Some proxies forward only one of several fields with the same name.
