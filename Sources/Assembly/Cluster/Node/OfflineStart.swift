@@ -1,4 +1,5 @@
 internal import Core
+internal import KubernetesClient
 internal import Linux
 
 /// The start of a node whose API server is away, so that its static pods run. It uses the pod CIDR that it had last.
@@ -17,12 +18,11 @@ struct OfflineStart: Sendable {
 
     /// The options to start with, once the node has waited long enough; nil while it lacks manifests or a pod CIDR.
     var readyOptions: ClusterOptions? {
-        let layout = ClusterLayout(self.options)
         guard self.options.isMultiNode, self.clock.steady() >= self.due,
-            (try? Files.names(in: layout.manifests))?.isEmpty == false
+            (try? Files.names(in: self.options.staticPodDirectory))?.isEmpty == false
         else { return nil }
         var options = self.options
-        options.assignedPodRanges = layout.podRanges.lines.compactMap(CIDR.init(network:))
+        options.assignedPodRanges = ClusterLayout(self.options).podRanges.lines.compactMap(CIDR.init(network:))
         return options.assignedPodRanges.isEmpty && options.needsPodRange ? nil : options
     }
 
@@ -32,5 +32,12 @@ struct OfflineStart: Sendable {
             if let options = self.readyOptions { return options }
             try await self.clock.sleep(for: .seconds(1))
         }
+    }
+}
+
+extension ClusterOptions {
+    /// The directory in which the kubelet looks for the manifests of static pods.
+    var staticPodDirectory: String {
+        self.value(of: "pod-manifest-path", for: .kubelet)?.nonEmpty ?? ClusterLayout(self).manifests
     }
 }

@@ -97,11 +97,9 @@ final class StaticPodSource: Sendable {
         for await pods in scans {
             var areShown = true
             for pod in pods {
+                let name = "\(pod.metadata.namespace)/\(pod.metadata.name)"
                 if await self.showMirror(of: pod) {
-                    self.context.logger.succeeded(
-                        to: "sync mirror pod",
-                        "\(pod.metadata.namespace)/\(pod.metadata.name)"
-                    )
+                    self.context.logger.succeeded(to: "sync mirror pod", name)
                 } else {
                     areShown = false
                 }

@@ -188,7 +188,11 @@ struct ContainerSessions: Sendable {
             let output = Task { try await Self.deliver(socket, streams) }
             let inputs = Task { await self.feed(process, of: record, from: streams) { output.cancel() } }
             defer { inputs.cancel() }
-            try await output.value
+            try await withTaskCancellationHandler {
+                try await output.value
+            } onCancel: {
+                output.cancel()
+            }
             return .detached
         } catch is CancellationError {
             return .detached

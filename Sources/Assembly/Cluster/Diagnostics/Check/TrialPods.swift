@@ -58,7 +58,7 @@ struct TrialPods: Sendable {
 
     private func withStaticPods(_ surroundings: @escaping @Sendable () async -> Surroundings) async throws -> [Trial] {
         let directory =
-            self.options.value(of: "pod-manifest-path", for: .kubelet)?.nonEmpty ?? self.node.layout.manifests
+            self.options.staticPodDirectory
         try Files.makeDirectories(directory)
         let limit = Self.clock.now().secondsSinceEpoch - TrialObjects.lifeSeconds
         for file in try Files.names(in: directory) where file.hasPrefix(TrialObjects.mark + "-") {
