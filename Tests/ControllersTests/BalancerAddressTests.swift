@@ -49,7 +49,7 @@ struct BalancerAddressTests {
     private mutating func state(_ name: String) -> String {
         self.cluster.settle()
         guard let status = self.cluster.world.get(CoreV1.Service.self, Self.key(name))?.status else { return "gone" }
-        let words = status.loadBalancer.ingress.map(\.ip) + status.conditions.map(\.message)
+        let words = status.loadBalancer.ingress.map(\.ip) + status.conditions.prefix(1).map(\.message)
         return words.filter { !$0.isEmpty }.joined(separator: " ")
     }
 
@@ -135,6 +135,47 @@ struct BalancerAddressTests {
         self.add("first")
         self.add("web") { $0.spec.loadBalancerIP = wish }
         #expect([self.state("first"), self.state("web")] == ["192.0.2.8", state])
+    }
+
+    private static let ceded =
+        "Another controller writes status.loadBalancer, so Martlet leaves this Service to it; "
+        + "--load-balancers false does that for all Services"
+
+    /// Writes a Service's addresses, as another controller does.
+    private mutating func overwrite(_ name: String, with addresses: String...) {
+        self.cluster.change(CoreV1.Service.self, Self.key(name)) {
+            $0.status.loadBalancer.ingress = addresses.map { address in CoreV1.LoadBalancerIngress { $0.ip = address } }
+        }
+    }
+
+    @Test mutating func aServiceIsLeftToAControllerThatWritesItsOwnAddress() {
+        self.addNode(1, ports: ["80/TCP": true])
+        self.add("web")
+        self.add("next")
+        self.overwrite("web", with: "192.0.2.1", "192.0.2.240")
+        #expect([self.state("web"), self.state("next")] == ["192.0.2.240 \(Self.ceded)", "192.0.2.1"])
+        #expect(self.cluster.events.contains("LeftToOtherController: \(Self.ceded)"))
+        self.restart(.off)
+        #expect(self.state("web") == "192.0.2.240")
+    }
+
+    /// MetalLB without a pool removes every address.
+    @Test mutating func removedAddressesAreRestoredOnceAMinute() {
+        self.addNode(1, ports: ["80/TCP": true])
+        self.add("web")
+        for (pause, state) in [(0, "192.0.2.1"), (61, "192.0.2.1"), (1, Self.ceded), (61, Self.ceded)] {
+            self.cluster.advance(by: .seconds(pause))
+            self.overwrite("web")
+            #expect(self.state("web") == state)
+        }
+    }
+
+    @Test(arguments: [("192.0.2.240", "192.0.2.240 \(Self.ceded)"), ("192.0.2.2", "192.0.2.1")])
+    mutating func onlyAddressesOfNodesAreTakenOver(address: String, state: String) {
+        self.addNode(1, ports: ["80/TCP": true])
+        self.addNode(2, ports: [:])
+        self.add("web") { $0.status.loadBalancer.ingress = [CoreV1.LoadBalancerIngress { $0.ip = address }] }
+        #expect(self.state("web") == state)
     }
 
     @Test mutating func aServiceOfAnotherClassIsLeftAloneAndKeepsItsAddress() throws {

@@ -19,9 +19,10 @@ struct AddressGrant {
         updated.status.loadBalancer.ingress = self.addresses.map(self.ingress)
         let former = self.service.status.conditions.first { $0.type == self.source.rawValue }
         let condition = self.condition(after: former, now: now)
-        if condition != former {
-            updated.status.conditions.removeAll { BalancerAddressSource(rawValue: $0.type) != nil }
-            updated.status.conditions.append(condition)
+        let ownership = StatusOwnership(self.service)
+        let conditions = [condition, ownership.condition(for: self.addresses, now: now)]
+        if !conditions.allSatisfy(updated.status.conditions.contains) {
+            updated.status.conditions = ownership.withoutConditions.status.conditions + conditions
         }
         guard updated.status != self.service.status else { return nil }
         var write = Write.updateStatus(updated).tolerating(.notFound)

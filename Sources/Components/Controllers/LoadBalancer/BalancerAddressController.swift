@@ -5,7 +5,8 @@ package import KubernetesClient
 internal import Wire
 
 /// Gives every Service of type LoadBalancer that names no `loadBalancerClass` its addresses: those of the nodes, or
-/// some of a pool. The Services' status is the only record, so that a restart changes nothing.
+/// some of a pool. The Services' status is the only record, so that a restart changes nothing. A Service whose
+/// addresses another controller writes is left to that one.
 package struct BalancerAddressController: Controller {
     /// The addresses that are given out.
     package enum Supply: Hashable, Sendable {
@@ -22,7 +23,7 @@ package struct BalancerAddressController: Controller {
 
     private static let byConcern = ObjectIndex("balancerConcern") { message in
         let service = CoreV1.Service(underlying: message)
-        let isBalanced = service.spec.type == .loadBalancer || BalancerAddressSource(of: service) != nil
+        let isBalanced = service.spec.type == .loadBalancer || StatusOwnership(service).hasCondition
         let isExposed = isBalanced || service.spec.type == .nodePort || !service.spec.externalIPs.isEmpty
         return (isBalanced ? ["balanced"] : []) + (isExposed ? ["exposed"] : [])
     }
@@ -62,31 +63,33 @@ package struct BalancerAddressController: Controller {
         let isOurs = { (service: CoreV1.Service) in
             self.supply != .off && service.spec.type == .loadBalancer && service.spec.loadBalancerClass == nil
         }
-        // The sort is stable, so Services created in the same second stay in the order of their names.
-        let ours = exposed.filter(isOurs)
-            .sorted { $0.metadata.creationTimestamp.instant < $1.metadata.creationTimestamp.instant }
         let nodes = world.list(CoreV1.Node.self).map(BalancerNode.init)
+        var (ours, writes): ([CoreV1.Service], [Write]) = ([], [])
+        for service in exposed {
+            let ownership = StatusOwnership(service)
+            if !isOurs(service) {
+                if ownership.hasCondition { writes.append(ownership.release()) }
+            } else if ownership.isCeded {
+                continue
+            } else if ownership.isContested(now: now, couldAssign: { self.couldAssign($0, nodes: nodes) }) {
+                writes.append(ownership.cession(now: now))
+            } else {
+                ours.append(service)
+            }
+        }
+        // The sort is stable, so Services created in the same second stay in the order of their names.
+        ours.sort { $0.metadata.creationTimestamp.instant < $1.metadata.creationTimestamp.instant }
         let grants: [AddressGrant] =
             switch self.supply {
             case .off: []
             case .nodes: NodeAddressGrants(nodes: nodes, exposed: exposed).grants(for: ours, world)
             case .pool(let pool): PoolAddressGrants(pool: pool, nodes: nodes, exposed: exposed).grants(for: ours)
             }
-        let former = exposed.filter { !isOurs($0) && BalancerAddressSource(of: $0) != nil }
-        return Reconciliation(former.map(Self.release) + grants.compactMap { $0.write(now: now) })
+        return Reconciliation(writes + grants.compactMap { $0.write(now: now) })
     }
 
-    private static func release(_ service: CoreV1.Service) -> Write {
-        var updated = service
-        updated.status.conditions.removeAll { BalancerAddressSource(rawValue: $0.type) != nil }
-        updated.status.loadBalancer.ingress = []
-        var write = Write.updateStatus(updated).tolerating(.notFound)
-        write.onSuccess = EventNote(
-            object: service,
-            type: .normal,
-            reason: "DeletedLoadBalancer",
-            message: "Deleted load balancer"
-        )
-        return write
+    private func couldAssign(_ address: IPAddress, nodes: [BalancerNode]) -> Bool {
+        if case .pool(let pool) = self.supply, pool.contains(address) { return true }
+        return nodes.contains { $0.addresses.contains(address) }
     }
 }
