@@ -116,25 +116,20 @@ struct ResourceMetricsTests {
         }
     }
 
-    /// Whoever may read a namespace may see what its pods use, as the role that metrics-server brings says.
+    /// Helm refuses a chart whose objects exist already.
     @Test func aServerOfTheAdministratorsTakesOver() async throws {
         try await Self.run { server in
             let path = AggregationTests.path + "/v1beta1.metrics.k8s.io"
-            try await server.availability(
-                "v1beta1.metrics.k8s.io",
-                is: "True Local Local APIServices are always available"
-            )
-            let own = try await server.send("GET", path)
-            #expect(own["spec.groupPriorityMinimum"] == 100)
-            #expect(own["spec.versionPriority"] == 100)
-            // As metrics-server's manifest is applied.
-            let theirs = #"{"spec":{"insecureSkipTLSVerify":true,"service":{"namespace":"kube-system","name":"m"}}}"#
-            #expect(try await server.mergePatch(path, theirs).status == 200)
+            #expect(try await server.send("GET", path).status == 404)
+            let theirs = """
+                {"apiVersion":"apiregistration.k8s.io/v1","kind":"APIService",
+                 "metadata":{"name":"v1beta1.metrics.k8s.io"},
+                 "spec":{"group":"metrics.k8s.io","version":"v1beta1","groupPriorityMinimum":100,"versionPriority":100,
+                         "insecureSkipTLSVerify":true,"service":{"namespace":"kube-system","name":"m"}}}
+                """
+            #expect(try await server.send("POST", AggregationTests.path, theirs).status == 201)
             try await eventually { try await server.send("GET", Self.root + "/nodes").status == 503 }
-            // The announcement is not corrected, and made anew where there is none.
-            #expect(try await server.send("GET", path)["spec.service.name"] == "m")
             #expect(try await server.send("DELETE", path).status == 200)
-            try await eventually { try await server.send("GET", path)["spec.groupPriorityMinimum"] == 100 }
             try await eventually { try await server.send("GET", Self.root + "/nodes").status == 200 }
         }
     }

@@ -12,20 +12,19 @@ struct APIServiceRegistration: Sendable {
     static let label = "kube-aggregator.kubernetes.io/automanaged"
     private static let once = "onstart"
     private static let always = "true"
-    /// The group of APIServices themselves, which gets no APIService.
-    private static let ownGroup = APIService.schema.group ?? ""
-    /// The group that an administrator's own server may take over. Its APIService is created if it is missing, and
-    /// never corrected.
-    private static let replaceableGroup = MetricsV1beta1.NodeMetrics.schema.group
+    /// The groups that get no APIService: that of APIServices themselves, and that of the metrics API, because Helm
+    /// refuses to install metrics-server while its APIService exists.
+    private static let unregisteredGroups = [APIService.schema.group, MetricsV1beta1.NodeMetrics.schema.group]
 
     let service: ResourceService
     let services: APIServices
 
     private var builtIn: [APIService] {
-        ResourceRegistry.builtIn(with: self.service.features).groups.filter { $0.group != Self.ownGroup }.map { group in
+        let groups = ResourceRegistry.builtIn(with: self.service.features).groups
+        return groups.filter { !Self.unregisteredGroups.contains($0.group) }.map { group in
             Self.local(
                 group,
-                management: group.group == Self.replaceableGroup ? nil : Self.once,
+                management: Self.once,
                 groupPriority: group.groupPriorityMinimum,
                 versionPriority: group.versionPriority
             )
@@ -49,7 +48,7 @@ struct APIServiceRegistration: Sendable {
         }
     }
 
-    /// Reconciles the APIServices of custom resources and of the replaceable group until the task is cancelled.
+    /// Reconciles the APIServices of custom resources until the task is cancelled.
     func run() async {
         let (changes, changed) = AsyncStream<Void>.makeStream(bufferingPolicy: .bufferingNewest(1))
         self.services.notify(changed)
@@ -72,10 +71,9 @@ struct APIServiceRegistration: Sendable {
 
     private func keepCustom() async throws {
         let versions = Set(self.service.resources.resources.filter { $0.custom != nil }.map(\.apiVersion))
-        let custom = self.service.resources.groups.filter { versions.contains($0.apiVersion) }
+        let wanted = self.service.resources.groups.filter { versions.contains($0.apiVersion) }
             // Among those of the same priority, versions are put in order by their names.
             .map { Self.local($0, management: Self.always, groupPriority: 1000, versionPriority: 100) }
-        let wanted = custom + self.builtIn.filter { $0.spec.group == Self.replaceableGroup }
         let present = self.services.all
         let names = Set(wanted.map(\.metadata.name))
         for service in wanted {
@@ -88,13 +86,13 @@ struct APIServiceRegistration: Sendable {
 
     private static func local(
         _ group: APIGroupDefinition,
-        management: String?,
+        management: String,
         groupPriority: Int32,
         versionPriority: Int32
     ) -> APIService {
         APIService {
             $0.metadata.name = "\(group.version).\(group.group)"
-            $0.metadata.labels = management.map { [Self.label: $0] } ?? [:]
+            $0.metadata.labels = [Self.label: management]
             $0.spec.group = group.group
             $0.spec.version = group.version
             $0.spec.groupPriorityMinimum = groupPriority
