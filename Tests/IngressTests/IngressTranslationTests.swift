@@ -12,13 +12,29 @@ struct IngressTranslationTests {
 
     @Test func ingressesOfOtherClassesOpenNoPort() throws {
         var scene = try Scene()
-        try scene.ingress("foreign", "ingressClassName: nginx, \(self.root)")
+        try scene.ingress("foreign", "ingressClassName: contour, \(self.root)")
         #expect(scene.translate().table == RoutingTable() && scene.translate().problems.isEmpty)
         try scene.add(
             NetworkingV1.IngressClass.self,
-            "{metadata: {name: nginx}, spec: {controller: martlet.io/ingress}}"
+            "{metadata: {name: contour}, spec: {controller: martlet.io/ingress}}"
         )
         #expect(scene.translate().table.ports.map(\.number) == [80])
+    }
+
+    @Test(arguments: [
+        ("nginx", "nginx", "example.com/other"), ("nginx", "public", "k8s.io/ingress-nginx"),
+        ("traefik", "traefik", "traefik.io/ingress-controller"),
+    ])
+    func aUsualClassIsServedUntilItIsInstalled(name: String, installed: String, controller: String) throws {
+        var scene = try Scene()
+        try scene.ingress("web", "ingressClassName: \(name), \(self.root)")
+        #expect(scene.translate().table.ports.map(\.number) == [80])
+        #expect(scene.translate().problems["web"] == ["IngressClassSubstituted spec.ingressClassName"])
+        try scene.add(
+            NetworkingV1.IngressClass.self,
+            "{metadata: {name: \(installed)}, spec: {controller: \(controller)}}"
+        )
+        #expect(scene.translate().table == RoutingTable() && scene.translate().problems.isEmpty)
     }
 
     @Test func onlyKeysThatAreServedArePublished() throws {

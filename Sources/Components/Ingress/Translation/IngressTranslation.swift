@@ -35,6 +35,7 @@ struct IngressTranslation {
 
     /// The Ingresses that are ours, each with its problems.
     private(set) var problems: [ObjectKey: [FieldProblem]] = [:]
+    private let classes: IngressClasses
     private var sources: [Source]
     private var entries: [Claim: Entry] = [:]
     private var order: [Claim] = []
@@ -48,7 +49,9 @@ struct IngressTranslation {
     private var passedThrough: [HostPattern: ObjectKey] = [:]
 
     init(_ world: World) {
-        let all = Self.ours(in: world).compactMap { ingress -> Source? in
+        self.classes = IngressClasses(world)
+        let ours = world.list(NetworkingV1.Ingress.self).filter(self.classes.serves)
+        let all = ours.sorted { $0.metadata.precedes($1.metadata) }.compactMap { ingress -> Source? in
             let work = GuardedWork(translating: ingress)
             guard !work.isSkipped else { return nil }
             let annotations = work.run { IngressAnnotations(ingress.metadata.annotations) }
@@ -86,7 +89,8 @@ struct IngressTranslation {
     mutating func add(to builder: inout TableBuilder) {
         for var source in self.sources {
             let (spec, sharing) = (source.ingress.spec, HostRequest.Sharing(source.ingress.metadata))
-            self.problems[source.key] = source.annotations.problems + [sharing.problem].compactMap(\.self)
+            let others = [sharing.problem, self.classes.substitution(for: source.ingress)]
+            self.problems[source.key] = source.annotations.problems + others.compactMap(\.self)
             GuardedWork(translating: source.ingress).run {
                 self.attempt(for: source.key) { own throws(FieldProblem) in
                     try builder.reserve(source.size, for: source.key.namespace)
@@ -135,17 +139,6 @@ struct IngressTranslation {
         let frame = Self.ruleBytes + 2 * source.key.namespace.utf8.count + filterBytes
         let texts = paths.reduce(0, +) + names.reduce(0) { $0 + $1.utf8.count }
         return (rules, copies * (rules * frame + texts) + 2 * paths.count * PublishedTable.size(of: overrides ?? []))
-    }
-
-    private static func ours(in world: World) -> [NetworkingV1.Ingress] {
-        let classes = world.list(NetworkingV1.IngressClass.self).filter {
-            $0.spec.controller == IngressNames.controller
-        }
-        let isDefault = classes.contains { $0.metadata.annotations[IngressNames.defaultClassMark] == "true" }
-        return world.list(NetworkingV1.Ingress.self).filter { ingress in
-            let name = ingress.metadata.annotations["kubernetes.io/ingress.class"] ?? ingress.spec.ingressClassName
-            return name.map(classes.map(\.metadata.name).contains) ?? isDefault
-        }.sorted { $0.metadata.precedes($1.metadata) }
     }
 
     private static func redirection(of entry: Entry, to port: Int) -> [RoutingRule] {
