@@ -70,6 +70,17 @@ struct LocalVolumeControllerTests {
         #expect(Self.node(ofClaim: simulation) == "b")
     }
 
+    @Test(arguments: [false, true]) func theClassOfK3sIsServedUnlessItIsInstalled(isInstalled: Bool) {
+        var simulation = Self.cluster()
+        if isInstalled {
+            simulation.create(StorageV1.StorageClass { ($0.metadata.name, $0.provisioner) = ("local-path", "other") })
+        }
+        simulation.create(Self.claim(on: "b") { $0.spec.storageClassName = "local-path" })
+        simulation.settle()
+        #expect(Self.node(ofClaim: simulation) == (isInstalled ? nil : "b"))
+        #expect(simulation.events.contains { $0.hasPrefix("StorageClassSubstituted") } == !isInstalled)
+    }
+
     @Test func immediateBindingKeepsToTheAllowedTopologies() {
         for name in ["a", "b"] {
             var simulation = Self.cluster()

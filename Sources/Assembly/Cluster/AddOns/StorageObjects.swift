@@ -20,8 +20,7 @@ enum StorageObjects {
         }
     }
 
-    /// The name of the StorageClass. kind and minikube use the same name, and many manifests refer to it.
-    private static let className = "standard"
+    private static let className = StorageV1.StorageClass.localName
     private static let roleName = "martlet:" + LocalVolumeControllers.account
 
     /// Creates the missing objects, and reverts changes that would keep the driver from working.

@@ -44,10 +44,7 @@ struct LocalVolumeProvisioner: Controller {
             return Self.abandonCopy(for: claim, world, now: now)
         }
         guard claim.metadata.annotations[VolumeAnnotation.storageProvisioner] == CSI.LocalDriver.name,
-            let storageClass = world.get(
-                StorageV1.StorageClass.self,
-                ObjectKey(name: claim.spec.storageClassName ?? "")
-            ),
+            let storageClass = world.storageClass(of: claim),
             storageClass.provisioner == CSI.LocalDriver.name
         else { return Reconciliation() }
         return ClaimProvisioning(claim: claim, storageClass: storageClass, world: copy world, now: now).reconcile()

@@ -9,7 +9,11 @@ struct ClaimBinding {
 
     func reconcile(_ world: borrowing World) -> Reconciliation {
         if self.claim.metadata.annotations[VolumeAnnotation.bindCompleted] != nil { return self.keep(world) }
-        if self.claim.spec.volumeName.isEmpty { return self.search(world) }
+        if self.claim.spec.volumeName.isEmpty {
+            var result = self.search(world)
+            if let note = self.standInNote(world) { result.events.append(note) }
+            return result
+        }
         guard let volume = self.volume(world) else { return self.pending() }
         guard let reference = volume.spec.claimRef else { return self.bind(to: volume) }
         if reference.isReserved(for: self.claim) { return self.bind(to: volume) }
@@ -25,7 +29,7 @@ struct ClaimBinding {
 
     private func search(_ world: borrowing World) -> Reconciliation {
         let name = self.claim.spec.storageClassName ?? ""
-        let storageClass = world.get(StorageV1.StorageClass.self, ObjectKey(name: name))
+        let storageClass = world.storageClass(of: self.claim)
         let selected = self.claim.metadata.annotations[VolumeAnnotation.selectedNode]
         let isWaiting = (storageClass?.waitsForConsumer ?? false) && selected == nil
         let node = selected.flatMap { world.get(CoreV1.Node.self, ObjectKey(name: $0)) }.map {
@@ -57,6 +61,15 @@ struct ClaimBinding {
         }
         guard storageClass.hasProvisioner else { return self.pending() }
         return self.provision(storageClass.provisioner)
+    }
+
+    /// Returns the event for a PVC whose StorageClass is missing and has a stand-in.
+    private func standInNote(_ world: borrowing World) -> EventNote? {
+        guard let name = world.storageClass(of: self.claim)?.metadata.name else { return nil }
+        guard world.get(StorageV1.StorageClass.self, ObjectKey(name: name)) == nil else { return nil }
+        let local = StorageV1.StorageClass.localName
+        let text = "there is no StorageClass \"\(name)\", so the class \"\(local)\" serves this claim"
+        return EventNote(object: self.claim, type: .normal, reason: "StorageClassSubstituted", message: text)
     }
 
     /// A claim that was made while there was no default class gets the one that has come since (KEP-3333).

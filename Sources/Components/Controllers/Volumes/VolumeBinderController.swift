@@ -38,6 +38,7 @@ package struct VolumeBinderController: Controller {
             Watch(StorageV1.StorageClass.resource) { change, world in
                 world.list(CoreV1.PersistentVolumeClaim.self).filter {
                     $0.spec.storageClassName ?? change.metadata.name == change.metadata.name
+                        || $0.spec.storageClassName == StorageV1.StorageClass.localAlias
                 }
                 .map { .claim(ObjectKey($0.metadata)) }
             },

@@ -61,7 +61,8 @@ struct VolumeState {
     }
 
     func storageClass(of claim: CoreV1.PersistentVolumeClaim) -> StorageV1.StorageClass? {
-        self.classes[claim.metadata.annotations[VolumeAnnotation.betaStorageClass] ?? claim.spec.storageClassName ?? ""]
+        let name = claim.metadata.annotations[VolumeAnnotation.betaStorageClass] ?? claim.spec.storageClassName ?? ""
+        return self.classes[name] ?? self.classes[StorageV1.StorageClass.localName]?.standingIn(for: name)
     }
 
     /// Returns the volumes of a PVC's class that are not bound, including reserved ones.

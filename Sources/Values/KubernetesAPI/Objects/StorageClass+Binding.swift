@@ -1,3 +1,5 @@
+internal import Wire
+
 extension StorageV1.StorageClass {
     private static let noProvisioner = "kubernetes.io/no-provisioner"
 
@@ -6,4 +8,19 @@ extension StorageV1.StorageClass {
 
     /// True if the class provisions volumes dynamically; otherwise an administrator must create them.
     package var hasProvisioner: Bool { self.provisioner != Self.noProvisioner }
+}
+
+extension StorageV1.StorageClass {
+    /// The name of Martlet's own StorageClass. kind and minikube use the same name, and many manifests refer to it.
+    package static let localName = "standard"
+    /// The name of k3s' StorageClass. No class of that name is created, so that its provisioner can still be installed.
+    package static let localAlias = "local-path"
+
+    /// Returns this class under the name of a missing one, if it stands in for that; nil if it does not.
+    package func standingIn(for name: String) -> Self? {
+        guard name == Self.localAlias, self.provisioner == CSI.LocalDriver.name else { return nil }
+        var standIn = self
+        standIn.metadata.name = name
+        return standIn
+    }
 }

@@ -16,7 +16,11 @@ struct ClaimResize: AdmissionStep {
             throw attributes.forbidden("Only bound persistent volume claims can be expanded")
         }
         let name = claim.spec.storageClassName ?? ""
-        let storageClass = name.isEmpty ? nil : try await self.stored.find(StorageV1.StorageClass.self, name: name)
+        var storageClass = name.isEmpty ? nil : try await self.stored.find(StorageV1.StorageClass.self, name: name)
+        if storageClass == nil {
+            let local = try await self.stored.find(StorageV1.StorageClass.self, name: StorageV1.StorageClass.localName)
+            storageClass = local?.standingIn(for: name)
+        }
         guard storageClass?.allowVolumeExpansion == true else {
             throw attributes.forbidden(
                 "only dynamically provisioned pvc can be resized and the storageclass that provisions the pvc must "
