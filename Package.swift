@@ -474,8 +474,8 @@ let package = Package(
             "ClusterTests",
             [
                 "Core", "Documents", "Wire", "KubernetesAPI", "Linux", "Identity", "Transport", "KubernetesClient",
-                "APIServer", "Kubelet", "LocalVolumes", "Cluster", "MartletCommands", "Benchmarks", "TestSupport",
-                arguments, logging,
+                "Store", "APIServer", "Kubelet", "LocalVolumes", "Cluster", "MartletCommands", "Benchmarks",
+                "TestSupport", arguments, logging,
             ],
             resources: [
                 .copy("Patterns"), .copy("Scripts"), .copy("described.yaml"), .copy("MultiNode/local-cluster.sh"),

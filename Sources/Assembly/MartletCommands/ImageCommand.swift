@@ -27,21 +27,36 @@ struct ImageCommand: AsyncParsableCommand {
 
     struct Import: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Import an OCI layout (directory or archive) or a `docker save` archive."
+            abstract: "Import OCI layouts (directories or archives) and `docker save` archives."
         )
 
         @OptionGroup var flags: Flags
         @Option(help: "The name of images that the file does not name.") var name: String?
-        @Argument(help: "The file or directory.") var path: String
+        @Argument(help: "The files or directories; - for standard input.") var paths: [String]
 
+        func validate() throws {
+            guard self.name == nil || self.paths.count == 1 else {
+                throw ValidationError("--name would give several images one name: import their files one by one")
+            }
+        }
+
+        /// Goes on after a file that fails, so that one damaged archive does not hold up the others.
         func run() async throws {
-            var lines: [String] = []
-            for store in try self.flags.stores() {
-                for image in try await store.importImages(from: self.path, name: self.name) {
-                    lines += (image.tags.isEmpty ? ["<none>"] : image.tags).map { "\($0) \(image.id)" }
+            let stores = try self.flags.stores()
+            var failures: [String] = []
+            for path in self.paths {
+                do {
+                    let images = try await ImageImport(path).run(into: stores, name: self.name)
+                    ImageCommand.report(
+                        images.flatMap { image in
+                            (image.tags.isEmpty ? ["<none>"] : image.tags).map { "\($0) \(image.id)" }
+                        }
+                    )
+                } catch {
+                    failures.append("import \(path): \(error)")
                 }
             }
-            ImageCommand.report(lines)
+            guard failures.isEmpty else { throw BootstrapError(.file, failures.joined(separator: "\n")) }
         }
     }
 

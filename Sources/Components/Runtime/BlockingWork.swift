@@ -1,10 +1,10 @@
 internal import NIOPosix
 
 /// Runs calls that block (mounts, plugins, unpacking) on threads of their own, off the cooperative pool.
-enum BlockingWork {
+package enum BlockingWork {
     /// A thread pool for one kind of work, so that it cannot exhaust the threads of another kind. Pods are created in
     /// parallel, and most blocking calls wait for other processes.
-    struct Pool: Sendable {
+    package struct Pool: Sendable {
         fileprivate let threads: NIOThreadPool
 
         private init(threads count: Int) {
@@ -12,7 +12,7 @@ enum BlockingWork {
             self.threads.start()
         }
 
-        static let common = Pool(threads: 16)
+        package static let common = Pool(threads: 16)
         /// The pool for CNI plugins, which are third-party programs and may hang for a minute.
         static let plugins = Pool(threads: 16)
         /// The pool that unpacks layers during their download. Each waits for its download, which uses other threads.
@@ -20,7 +20,7 @@ enum BlockingWork {
     }
 
     /// Runs `body` on a thread of the pool and returns its result. Cancellation does not stop it.
-    static func run<Result: Sendable>(
+    package static func run<Result: Sendable>(
         _ pool: Pool = .common,
         _ body: @escaping @Sendable () throws -> Result
     ) async throws -> Result {

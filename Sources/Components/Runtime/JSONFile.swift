@@ -3,7 +3,7 @@ internal import Linux
 
 /// The documents that the runtime reads and writes as JSON: image parts, OCI configurations, CNI configurations and its
 /// own records.
-enum JSONFile {
+package enum JSONFile {
     /// Decodes a value from JSON; throws `corrupt` if that fails.
     static func decode<Value: Decodable>(_ type: Value.Type, from bytes: [UInt8], _ what: String) throws -> Value {
         do {
@@ -21,7 +21,7 @@ enum JSONFile {
     }
 
     /// A value from a file; nil when there is no file.
-    static func read<Value: Decodable>(_ type: Value.Type, at path: String) throws -> Value? {
+    package static func read<Value: Decodable>(_ type: Value.Type, at path: String) throws -> Value? {
         do throws(SyscallError) {
             let bytes = try Files.read(path)
             do {
@@ -36,7 +36,7 @@ enum JSONFile {
     }
 
     /// Replaces a file by a value's JSON, all or nothing.
-    static func write(_ value: some Encodable, to path: String, durable: Bool = true) throws {
+    package static func write(_ value: some Encodable, to path: String, durable: Bool = true) throws {
         try Files.replace(path, with: try self.encode(value), durable: durable)
     }
 }

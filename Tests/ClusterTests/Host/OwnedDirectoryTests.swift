@@ -135,6 +135,13 @@ struct OwnedDirectoryTests {
         #expect(self.names("home") == ["images", "thesis"])
     }
 
+    @Test func onlyArchivesMayWaitInTheImagesDirectory() throws {
+        defer { try? FileManager.default.removeItem(atPath: self.root) }
+        for path in ["home/images/cat.jpg", "data/images/shop.tar"] { try self.write(path) }
+        #expect(throws: BootstrapError.self) { try self.claim(try self.options(data: "home")) }
+        try self.claim(try self.options())
+    }
+
     /// A directory that was misspelt must not cost another cluster its kubeconfig.
     @Test func onlyAClustersKubeconfigGoesWithIt() throws {
         defer { try? FileManager.default.removeItem(atPath: self.root) }

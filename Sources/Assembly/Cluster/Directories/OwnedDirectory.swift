@@ -46,6 +46,12 @@ struct OwnedDirectory: Sendable {
         return names.allSatisfy(self.isEmptyPlace) ? .nothing : .foreign(names)
     }
 
+    /// `images` is a common name, and a reset would remove whatever is in it.
+    private func isPrepared(_ name: String) -> Bool {
+        guard self.prepared.contains(name) else { return false }
+        return name != "images" || ImageArchives(directory: "\(self.path)/\(name)").areAlone
+    }
+
     private func isEmptyPlace(_ name: String) -> Bool {
         guard self.names.contains(name) else { return false }
         let content = try? Files.names(in: "\(self.path)/\(name)")
@@ -64,7 +70,7 @@ struct OwnedDirectory: Sendable {
         case .nothing: break
         case .cluster(let known, _): marker.wasMade = known.wasMade
         case .foreign(let names):
-            guard names.allSatisfy({ self.prepared.contains($0) || self.isEmptyPlace($0) }) else {
+            guard names.allSatisfy({ self.isPrepared($0) || self.isEmptyPlace($0) }) else {
                 throw BootstrapError(
                     .badOption,
                     "\(self.flag) \(self.path) holds what is not Martlet's (\(Self.list(names))): "
@@ -99,7 +105,7 @@ extension OwnedDirectory {
                 "sandboxes", "containers",
             ],
             signs: ["pki/ca.key", "store/identity", "images/blobs/sha256"],
-            prepared: ["pki", "manifests", "volumes"]
+            prepared: ["pki", "manifests", "images", "volumes"]
         )
     }
 

@@ -128,6 +128,10 @@ package struct LocalCluster: Sendable {
         try await Preflight(options: self.options).checkAndClaim()
         try configuration.save()
         console.line("Starting a cluster of \(self.shape.count) nodes in \(FamilyList.text(self.shape.networks))")
+        let layout = ClusterLayout(self.options)
+        for path in [layout.manifests, layout.images] where (try? Files.names(in: path))?.isEmpty == false {
+            console.line("\(path) is not read: each node has its own, as in \(self.node(1).options.dataDirectory)")
+        }
         try await console.step("network") { try await self.makeNetwork() }
         let (first, fresh) = (self.node(1), self.nodes.filter { !$0.isSetUp })
         // The nodes start concurrently, because a control plane is not ready until a quorum is running.

@@ -7,10 +7,10 @@ package struct LogQuery: Sendable {
     /// The names of a node's components in its log.
     package static let components = [
         "apiserver", "backup", "balancer", "certificate-renewal", NodeLog.consoleComponent, "control-plane",
-        "controller-manager", "default-objects", "dns", "firewall", "ingress-controller", "ingress-proxy", "kubelet",
-        "leader-election", "load-balancers", "local-volumes", "membership", "network", "network-policy", "node",
-        "pod-router",
-        "proxy", "runtime", "scheduler", "shared-keys", "store", "supervisor", "virtual-ip",
+        "controller-manager", "default-objects", "dns", "firewall", "images", "ingress-controller", "ingress-proxy",
+        "kubelet", "leader-election", "load-balancers", "local-volumes", "manifests", "membership", "network",
+        "network-policy", "node", "pod-router", "proxy", "runtime", "scheduler", "shared-keys", "store", "supervisor",
+        "virtual-ip",
     ]
 
     let lines: Int

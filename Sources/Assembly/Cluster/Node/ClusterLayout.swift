@@ -21,14 +21,16 @@ package struct ClusterLayout: Hashable, Sendable {
     package var encryption: String { "\(self.pki)/encryption.yaml" }
     /// The store's log and state.
     package var store: String { "\(self.dataDirectory)/store" }
-    /// The image store.
+    /// The image store, and the archives that are imported into it at the start.
     package var images: String { "\(self.dataDirectory)/images" }
     /// The kubelet's root directory, which holds the pods' volumes.
     package var kubelet: String { "\(self.dataDirectory)/kubelet" }
     /// The persistent volumes and snapshots of the local driver.
     var volumes: String { "\(self.dataDirectory)/volumes" }
-    /// Manifests of static pods.
+    /// Manifests of static pods, and those that a control plane applies.
     package var manifests: String { "\(self.dataDirectory)/manifests" }
+    /// The `ManifestRecord`.
+    var manifestRecord: String { "\(self.manifests).json" }
     /// The network configuration that CNI plugins read.
     package var networkConfiguration: String { "\(self.dataDirectory)/cni" }
     /// The CNI configuration file of the pod network.

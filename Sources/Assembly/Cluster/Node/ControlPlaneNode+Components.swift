@@ -11,6 +11,7 @@ extension ControlPlaneNode {
     /// The components of the controllers' process, by name.
     var controllers: [NodeComponents.Component] {
         [("controller-manager", self.runControllerManager), ("scheduler", self.runScheduler)]
+            + [("manifests", self.keepManifests)]
             + self.options.addOns.all.flatMap { $0.components(on: self) }
     }
 
@@ -48,6 +49,7 @@ extension ControlPlaneNode {
             configuration.serverCertificate = self.identity.certificate(.kubeletServer)
             configuration.clientCAPEM = self.identity.authority.certificatePEM
             configuration.isOnlyControlPlane = self.isOnlyControlPlane
+            configuration.sharesPodManifestPath = ManifestDirectory(self.options).hasStaticPods
             return try Kubelet(
                 configuration: configuration,
                 client: self.client(.kubelet),
@@ -104,6 +106,17 @@ extension ControlPlaneNode {
         configuration.leaderElectionIdentity = self.candidate
         configuration.isOnlyCandidate = self.isOnlyControlPlane
         try await Self.campaign(logger, ControllerManager(configuration).run)
+    }
+
+    private func keepManifests() async throws {
+        var keeper = ManifestKeeper(
+            ManifestDirectory(self.options),
+            recordPath: self.layout.manifestRecord,
+            nodeName: self.options.nodeName,
+            client: self.ownClient,
+            logger: self.logger.of("manifests")
+        )
+        try await keeper.run(clock: self.clock)
     }
 
     private func runScheduler() async throws {

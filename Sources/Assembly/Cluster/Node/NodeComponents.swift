@@ -61,6 +61,7 @@ struct NodeComponents: Sendable {
     private func serve(isOffline: Bool = false, _ didBecomeReady: @escaping @Sendable () -> Void) async throws {
         var readiness = NodeReadiness(name: self.options.nodeName, client: self.registration.client, clock: self.clock)
         readiness.awaitsNetwork = self.options.hasExternalNetwork || self.options.externalRuntime != nil
+        await self.importImageArchives()
         let last = isOffline ? nil : try await readiness.formerReport()
         let components = try await self.components()
         try await withThrowingTaskGroup(of: Void.self) { [readiness] group in
@@ -96,6 +97,18 @@ struct NodeComponents: Sendable {
                 group.addPart("registration") { try await self.registration.keep(as: self.options) }
             }
             for try await _ in group {}
+        }
+    }
+
+    /// Imports the archives before the kubelet starts, so that no pod asks a registry for one of their images.
+    private func importImageArchives() async {
+        let archives = ImageArchives(directory: self.layout.images)
+        guard !archives.names.isEmpty else { return }
+        let (socket, logger) = (self.options.externalRuntime?.socket, self.logger.of("images"))
+        await ControlPlaneNode.attempt(logger) {
+            try await self.console.step("image archives") {
+                try await archives.importAll(externalRuntime: socket, logger: logger)
+            }
         }
     }
 

@@ -18,6 +18,8 @@ extension Kubelet {
         package var podLogsDirectory = "/var/log/pods"
         /// The path of the static pod manifests; nil for none.
         package var podManifestPath: String?
+        /// True if the files in that directory that are not static pods are somebody else's, and therefore no error.
+        package var sharesPodManifestPath = false
         /// The DNS servers of pods with the `ClusterFirst` DNS policy.
         package var clusterDNS: [String] = ["10.96.0.10"]
         /// The cluster's domain.

@@ -45,7 +45,7 @@ final class StaticPodSource: Sendable {
     @discardableResult
     func scan() async -> [CoreV1.Pod] {
         let (directory, nodeName, now) = (self.path, self.context.node.name, self.context.clock.now())
-        let results = (try? await FileThreads.run { try Self.read(directory, nodeName: nodeName, now: now) }) ?? []
+        let results = (try? await FileThreads.run { try self.read(directory, nodeName: nodeName, now: now) }) ?? []
         var wanted: [CoreV1.Pod] = []
         for result in results {
             switch result {
@@ -72,7 +72,7 @@ final class StaticPodSource: Sendable {
         return wanted
     }
 
-    private static func read(
+    private func read(
         _ directory: String,
         nodeName: String,
         now: Instant
@@ -82,6 +82,9 @@ final class StaticPodSource: Sendable {
             guard Files.kind(of: path) != .directory else { return nil }
             do {
                 let bytes = try Files.read(path, upTo: 10 << 20)
+                if self.context.configuration.sharesPodManifestPath, StaticPodFile(bytes) == .otherObjects {
+                    return nil
+                }
                 return .success(try StaticPodManifest.pod(bytes, path: path, nodeName: nodeName, now: now))
             } catch let error as OperationError {
                 return .failure(error)

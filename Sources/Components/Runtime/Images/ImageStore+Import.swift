@@ -1,6 +1,6 @@
 internal import Archives
 internal import Core
-internal import Linux
+package import Linux
 
 extension ImageStore {
     /// An entry of the manifest in a `docker save` archive.
@@ -32,7 +32,12 @@ extension ImageStore {
     /// returns them. Images that the file does not name get `name`, if given.
     ///
     /// The images are pinned, because a garbage-collected image must be pulled again and no registry may have these.
-    package func importImages(from path: String, name: String? = nil) async throws -> [ImageRecord] {
+    /// - Parameter didRead: called again and again with the number of an archive's bytes that have been read.
+    package func importImages(
+        from path: String,
+        name: String? = nil,
+        didRead: @escaping @Sendable (Int) -> Void = { _ in }
+    ) async throws -> [ImageRecord] {
         try await self.ingest {
             try await BlockingWork.run {
                 guard let kind = Files.kind(of: path) else { throw RuntimeError(.notFound, "\(path) does not exist") }
@@ -42,10 +47,17 @@ extension ImageStore {
                 let temporary = "\(self.paths.ingest)/import-\(RandomID.make())"
                 try Files.makeDirectories(temporary, mode: 0o700)
                 defer { try? Files.removeTree(temporary) }
-                try Self.unpackPlain(path, to: temporary)
+                try Self.unpackPlain(path, to: temporary, didRead: didRead)
                 return try self.importAll(Source(files: try ImageFiles(temporary), isOwn: true, name: name))
             }
         }
+    }
+
+    /// Returns an empty file on the store's disk. It has no name, and is gone when it is closed. Blocks.
+    package func makeTemporaryFile() throws -> Descriptor {
+        let path = "\(self.paths.ingest)/input-\(RandomID.make())"
+        defer { try? Files.remove(path) }
+        return try Descriptor(path: path, [.readWrite, .create, .exclusive])
     }
 
     private func importAll(_ source: Source) throws -> [ImageRecord] {
@@ -173,8 +185,15 @@ extension ImageStore {
 
     // MARK: files
 
-    private static func unpackPlain(_ archive: String, to directory: String) throws {
-        let reader = try ArchiveReader(path: archive)
+    private static func unpackPlain(_ archive: String, to directory: String, didRead: @escaping (Int) -> Void) throws {
+        let input = try Descriptor(path: archive, [.readOnly])
+        var total = 0
+        let reader = try ArchiveReader(archive) { buffer in
+            let count = try input.read(into: buffer)
+            total += count
+            didRead(total)
+            return count
+        }
         var writer = try TreeWriter(root: directory)
         var bounds = LayerBounds(directory: directory, subject: "image archive")
         let buffer = UnsafeMutableRawBufferPointer.allocate(byteCount: 256 << 10, alignment: 16)

@@ -26,6 +26,9 @@ extension NodeStatus {
             [$0.name, ([$0.isReady ? "Ready" : "NotReady"] + $0.pressures).joined(separator: ","), $0.version]
         }
         let total = "\(self.nodes.count(where: \.isReady)) of all \(self.nodes.count) are ready"
+        let manifests = (self.manifests ?? [:]).sorted { $0.key < $1.key }.map { file, count in
+            [file, count == 1 ? "1 object" : "\(count) objects"]
+        }
         let isWorker = self.role == NodeRole.worker.rawValue
         return [
             ("components", TextColumns(rows: grid).lines),
@@ -33,6 +36,7 @@ extension NodeStatus {
             ("store", TextColumns(rows: self.store.map(Self.row)).lines),
             ("nodes", TextColumns(rows: nodes).lines + (self.nodes.count > Self.nodesMax ? [total] : [])),
             ("certificates", [false, true].compactMap(self.firstExpiry)),
+            ("manifests", TextColumns(rows: manifests).lines),
             ("last backup", isWorker ? [] : [self.text(self.lastBackup)]),
             ("last crash", [self.text(self.lastCrash)]),
             ("disks", self.host.disks.map { "\($0.freeBytes >> 20) MiB free at \($0.path)" }),

@@ -77,6 +77,8 @@ struct NodeStatus: Codable, Sendable {
     var lastBackup: Record?
     var backupIntervalSeconds: Int64?
     var lastCrash: Record?
+    /// The number of objects from each file of the manifests directory; nil if there are none.
+    var manifests: [String: Int]?
     var host = HostFacts()
     /// The pods on this node. They are listed only while the API does not serve.
     var pods: [Pod]?

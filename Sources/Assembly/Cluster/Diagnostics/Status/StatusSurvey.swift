@@ -45,8 +45,20 @@ package struct StatusSurvey: Sendable {
         } else {
             status.pods = self.pods(try? await self.node.inventory())
         }
-        status.attention = await preflight + status.findings
+        let files = self.addManifests(to: &status) + ImageArchives(directory: self.node.layout.images).findings
+        status.attention = await preflight + status.findings + files
         return status
+    }
+
+    /// Counts the objects of the manifests directory, and returns the findings about it.
+    private func addManifests(to status: inout NodeStatus) -> [Finding] {
+        guard !self.options.isWorker else { return ManifestDirectory(self.options).workerFindings }
+        // A record that cannot be read is logged and replaced by the component that keeps it.
+        guard let record = try? ManifestRecord.read(at: self.node.layout.manifestRecord) else { return [] }
+        if !record.objects.isEmpty {
+            status.manifests = Dictionary(grouping: record.objects, by: \.file).mapValues(\.count)
+        }
+        return record.findings
     }
 
     private var blankStatus: NodeStatus {

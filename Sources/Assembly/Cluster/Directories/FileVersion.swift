@@ -1,0 +1,18 @@
+internal import Linux
+
+/// Tells whether a file has changed, without reading it.
+struct FileVersion: Codable, Hashable, Sendable {
+    let inode: UInt64?
+    let sizeBytes: Int64
+    let modifiedSeconds: Int
+
+    /// Looks at a regular file, following links. Blocks.
+    init(_ path: String) throws {
+        // Opening a named pipe would wait for its writer.
+        let file = try Descriptor(path: path, [.readOnly, .nonblocking])
+        let status = try FileStatus(of: file)
+        guard status.kind == .file else { throw BootstrapError(.file, "\(path) is not a regular file") }
+        self.inode = Files.identity(of: file)?.inode
+        (self.sizeBytes, self.modifiedSeconds) = (status.size, status.modifiedSeconds)
+    }
+}

@@ -1,0 +1,90 @@
+internal import Kubelet
+internal import Linux
+
+/// The manifests directory of a node, without the static pods, which are the kubelet's.
+struct ManifestDirectory: Sendable {
+    /// The files by their paths below the directory; nil for one that cannot be read.
+    typealias Listing = [String: FileVersion?]
+
+    /// The objects of the files, and the findings about those that were left out.
+    struct Content: Sendable {
+        /// Namespaces and CRDs come first, and the others in the order of their files' names.
+        var objects: [ManifestObject] = []
+        var findings: [Finding] = []
+    }
+
+    private static let suffixes = [".yaml", ".yml", ".json"]
+    private static let depthMax = 8
+    private static let fileBytesMax = 64 << 20
+
+    let path: String
+    /// False if the kubelet takes its static pods from another directory.
+    var hasStaticPods = true
+
+    /// Lists the manifests, including those of subdirectories, but no hidden ones. Blocks.
+    func list() -> Listing {
+        var listing: Listing = [:]
+        func add(_ prefix: String, depth: Int) {
+            guard depth <= Self.depthMax, let names = try? Files.names(in: "\(self.path)/\(prefix)") else {
+                listing.updateValue(nil, forKey: prefix)
+                return
+            }
+            for name in names where !name.hasPrefix(".") {
+                let path = "\(self.path)/\(prefix)\(name)"
+                if Files.kind(of: "\(path)/.") == .directory {
+                    add("\(prefix)\(name)/", depth: depth + 1)
+                } else if Self.suffixes.contains(where: name.hasSuffix) {
+                    listing.updateValue(try? FileVersion(path), forKey: prefix + name)
+                }
+            }
+        }
+        add("", depth: 0)
+        return listing
+    }
+
+    /// Reads the listed files. Where several have the same object, the last counts. Blocks.
+    func read(_ listing: Listing) -> Content {
+        var (all, content): ([ManifestObject], Content) = ([], Content())
+        for file in listing.keys.sorted() {
+            do {
+                all += try self.objects(in: file)
+            } catch {
+                let remedy = "correct or remove it; nothing is pruned until then"
+                let what = "the manifest \(self.path)/\(file) cannot be read"
+                content.findings.append(Finding(what, cause: "\(error)", remedy: remedy))
+            }
+        }
+        var seen: Set<[String]> = []
+        let unique = all.reversed().filter { seen.insert($0.reference.identity()).inserted }.reversed()
+        let isEarly = { (object: ManifestObject) in object.reference.isNamespace || object.reference.isDefinition }
+        content.objects = unique.filter(isEarly) + unique.filter { !isEarly($0) }
+        return content
+    }
+
+    private func objects(in file: String) throws -> [ManifestObject] {
+        let path = "\(self.path)/\(file)"
+        let version = try FileVersion(path)
+        let bytes = try Files.read(path, upTo: Self.fileBytesMax)
+        if self.hasStaticPods, !file.contains("/"), StaticPodFile(bytes) == .pod { return [] }
+        return try ManifestObject.all(in: bytes, file: file, modified: version.modifiedSeconds)
+    }
+}
+
+extension ManifestDirectory {
+    /// The directory of the node that has these options.
+    init(_ options: ClusterOptions) {
+        let path = ClusterLayout(options).manifests
+        self.init(path: path, hasStaticPods: options.value(of: "pod-manifest-path", for: .kubelet) ?? path == path)
+    }
+
+    /// The findings of a worker, which has no right to apply anything. Blocks.
+    var workerFindings: [Finding] {
+        Set(self.read(self.list()).objects.map(\.reference.file)).sorted().map { file in
+            Finding(
+                "the manifest \(self.path)/\(file) is not applied",
+                cause: "it is not a static pod, and this node is a worker",
+                remedy: "move it to the same directory of a control plane"
+            )
+        }
+    }
+}

@@ -1,0 +1,16 @@
+internal import Runtime
+
+/// The objects that a control plane has taken from its manifests, and what `martlet status` says about them.
+///
+/// It lies beside the manifests and not in the store, so that a backup that is restored on a machine without the
+/// manifests does not lose their objects.
+struct ManifestRecord: Codable, Equatable, Sendable {
+    /// The objects of the files, and those that are still to be pruned.
+    var objects: [ManifestObject.Reference] = []
+    var findings: [Finding] = []
+
+    /// Returns an empty record if there is no file. Blocks.
+    static func read(at path: String) throws -> ManifestRecord {
+        try JSONFile.read(ManifestRecord.self, at: path) ?? ManifestRecord()
+    }
+}

@@ -1,0 +1,82 @@
+internal import Core
+internal import Linux
+internal import Logging
+internal import Runtime
+
+/// The image archives that lie in a node's `images` directory, which are imported when the node starts.
+struct ImageArchives: Sendable {
+    /// The outcome of an archive's last import.
+    private struct Outcome: Codable, Equatable, Sendable {
+        var version: FileVersion?
+        /// The IDs of its images.
+        var images: [String] = []
+        var failure: String?
+    }
+
+    private static let suffixes = ["tar", "tar.gz", "tgz", "tar.zst", "tzst", "tar.xz", "txz", "tar.bz2", "tbz"]
+
+    let directory: String
+
+    private var recordPath: String { "\(self.directory)/archives.json" }
+
+    /// The names of the archives, sorted.
+    var names: [String] {
+        ((try? Files.names(in: self.directory)) ?? []).filter { name in
+            !name.hasPrefix(".") && Self.suffixes.contains { name.hasSuffix(".\($0)") }
+        }
+    }
+
+    /// True if the directory holds nothing but archives.
+    var areAlone: Bool {
+        (try? Files.names(in: self.directory))?.filter { $0 != TreeRemoval.lostAndFound } == self.names
+    }
+
+    /// A record that cannot be read only makes the archives be imported again.
+    private var outcomes: [String: Outcome] {
+        (try? JSONFile.read([String: Outcome].self, at: self.recordPath)) ?? [:]
+    }
+
+    /// The archives whose import has failed.
+    var findings: [Finding] {
+        let outcomes = self.outcomes
+        return self.names.compactMap { name in
+            outcomes[name]?.failure.map { failure in
+                let remedy = "replace or remove it, and restart the node"
+                return Finding("\(self.directory)/\(name) was not imported", cause: failure, remedy: remedy)
+            }
+        }
+    }
+
+    /// Imports the archives that are new or changed, or whose images have been removed. One that fails is reported,
+    /// and does not keep the node from starting.
+    /// - Parameter externalRuntime: the socket of the node's runtime, if that is not the built-in one.
+    func importAll(externalRuntime: String?, logger: Logger) async throws {
+        let former = self.outcomes
+        var outcomes: [String: Outcome] = [:]
+        for name in self.names {
+            let path = "\(self.directory)/\(name)"
+            do {
+                if let externalRuntime {
+                    throw BootstrapError(.badOption, "the runtime at \(externalRuntime) has this node's images")
+                }
+                outcomes[name] = try await self.import(path, after: former[name])
+            } catch {
+                try Task.checkCancellation()
+                outcomes[name] = Outcome(failure: "\(error)")
+                logger.error(
+                    "failed to import an archive",
+                    metadata: [LogKey.name: "\(path)", LogKey.error: "\(error)"]
+                )
+            }
+        }
+        if outcomes != former { try JSONFile.write(outcomes, to: self.recordPath) }
+    }
+
+    private func `import`(_ path: String, after former: Outcome?) async throws -> Outcome {
+        let (version, store) = (try FileVersion(path), try ImageStore(directory: self.directory))
+        if let former, former.version == version, try former.images.allSatisfy({ try store.find($0) != nil }) {
+            return former
+        }
+        return Outcome(version: version, images: try await store.importImages(from: path).map { "\($0.id)" })
+    }
+}
