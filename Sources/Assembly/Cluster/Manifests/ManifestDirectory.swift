@@ -4,7 +4,7 @@ internal import Linux
 /// The manifests directory of a node, without the static pods, which are the kubelet's.
 struct ManifestDirectory: Sendable {
     /// The files by their paths below the directory; nil for one that cannot be read.
-    typealias Listing = [String: FileVersion?]
+    typealias Listing = [String: FileStamp?]
 
     /// The objects of the files, and the findings about those that were left out.
     struct Content: Sendable {
@@ -34,7 +34,7 @@ struct ManifestDirectory: Sendable {
                 if Files.kind(of: "\(path)/.") == .directory {
                     add("\(prefix)\(name)/", depth: depth + 1)
                 } else if Self.suffixes.contains(where: name.hasSuffix) {
-                    listing.updateValue(try? FileVersion(path), forKey: prefix + name)
+                    listing.updateValue(try? FileStamp(path), forKey: prefix + name)
                 }
             }
         }
@@ -63,7 +63,7 @@ struct ManifestDirectory: Sendable {
 
     private func objects(in file: String) throws -> [ManifestObject] {
         let path = "\(self.path)/\(file)"
-        let version = try FileVersion(path)
+        let version = try FileStamp(path)
         let bytes = try Files.read(path, upTo: Self.fileBytesMax)
         if self.hasStaticPods, !file.contains("/"), StaticPodFile(bytes) == .pod { return [] }
         return try ManifestObject.all(in: bytes, file: file, modified: version.modifiedSeconds)

@@ -7,7 +7,7 @@ internal import Runtime
 struct ImageArchives: Sendable {
     /// The outcome of an archive's last import.
     private struct Outcome: Codable, Equatable, Sendable {
-        var version: FileVersion?
+        var version: FileStamp?
         /// The IDs of its images.
         var images: [String] = []
         var failure: String?
@@ -73,7 +73,7 @@ struct ImageArchives: Sendable {
     }
 
     private func `import`(_ path: String, after former: Outcome?) async throws -> Outcome {
-        let (version, store) = (try FileVersion(path), try ImageStore(directory: self.directory))
+        let (version, store) = (try FileStamp(path), try ImageStore(directory: self.directory))
         if let former, former.version == version, try former.images.allSatisfy({ try store.find($0) != nil }) {
             return former
         }

@@ -28,7 +28,7 @@ package final class ImageImport: Sendable {
         let copy = self.path == Self.standardInput && !stores.isEmpty ? try await self.saveInput(in: stores[0]) : nil
         defer { withExtendedLifetime(copy) {} }
         let source = copy.map { "/proc/self/fd/\($0.number)" } ?? self.path
-        let size = (try? FileVersion(source)).map { " of \($0.sizeBytes >> 20)" } ?? ""
+        let size = (try? FileStamp(source)).map { " of \($0.sizeBytes >> 20)" } ?? ""
         var images: [ImageRecord] = []
         for (index, store) in stores.enumerated() {
             let place = stores.count > 1 ? " for node \(index + 1) of \(stores.count)" : ""

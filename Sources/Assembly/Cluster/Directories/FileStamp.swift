@@ -1,7 +1,7 @@
 internal import Linux
 
-/// Tells whether a file has changed, without reading it.
-struct FileVersion: Codable, Hashable, Sendable {
+/// Tells whether a file has changed, without reading it. Unlike a `FileVersion`, it can be saved across a reboot.
+struct FileStamp: Codable, Hashable, Sendable {
     let inode: UInt64?
     let sizeBytes: Int64
     let modifiedSeconds: Int
