@@ -1,5 +1,4 @@
 import KubernetesAPI
-import Linux
 import TestSupport
 import Testing
 import Wire
@@ -68,17 +67,5 @@ struct LocalVolumeTests {
         #expect(missing(beside: "standard", isDefault: false) == nil)
         #expect(missing(beside: "fast", isDefault: true)?.isDefault == false)
         #expect(missing(beside: "fast", isDefault: false)?.isDefault == true)
-    }
-
-    @Test func theKubeletsLinkLeavesAnothersAlone() throws {
-        let path = "/tmp/martlet-link-\(UInt64.random(in: 0 ... .max))"
-        defer { try? Files.remove(path) }
-        let (own, other) = (KubeletLink(path: path, target: "/own"), KubeletLink(path: path, target: "/other"))
-        try other.ensure()
-        try own.ensure()
-        try own.remove()
-        #expect(Files.linkTarget(path) == "/other")
-        try other.remove()
-        #expect(Files.kind(of: path) == nil)
     }
 }

@@ -29,6 +29,45 @@ import Wire
         #expect(found.version == "0.4.0")
     }
 
+    @Test func configurationsOfIgnoredPluginsArePassedOver() throws {
+        let directory = try self.scratch()
+        defer { try? Files.removeTree(directory) }
+        try Files.write(Array(#"{"name":"cbr0","type":"flannel"}"#.utf8), to: directory + "/10-flannel.conf")
+        let own = try NetworkTemplate.bridge(podCIDRs: ["10.244.0.0/24"], dataDirectory: "/run")
+        try Files.write(own, to: directory + "/10-martlet.conflist")
+        #expect(try NetworkConfigurations(directory: directory).current().name == "cbr0")
+        let configurations = NetworkConfigurations(directory: directory, ignoredPlugins: ["flannel"])
+        #expect(try configurations.current().name == "martlet")
+        #expect(configurations.summaries.map(\.bridge) == [nil, "martlet0"])
+    }
+
+    @Test func chainedPluginsOutliveAChangeOfTheTemplate() throws {
+        let (old, new) = (
+            try NetworkTemplate.bridge(podCIDRs: ["10.244.0.0/24"], dataDirectory: "/run", mtu: 1450),
+            try NetworkTemplate.bridge(podCIDRs: ["10.244.1.0/24"], dataDirectory: "/run")
+        )
+        func chained(_ template: [UInt8]) throws -> JSONValue {
+            var list = try JSONParser.parse(template).object ?? [:]
+            list["plugins"] = .array((list["plugins"]?.array ?? []) + [.object(["type": .string("istio-cni")])])
+            return .object(list)
+        }
+        let present = try JSONFile.encode(chained(old)) + Array("\n".utf8)
+        #expect(try NetworkTemplate.update(present, to: old) == nil)
+        #expect(try NetworkTemplate.update(present, to: new) == JSONFile.encode(chained(new)))
+        #expect(try NetworkTemplate.update(Array("{".utf8), to: new) == new)
+    }
+
+    @Test func aSandboxKeepsItsNamespaceInTheFormerDirectory() throws {
+        let directory = try self.scratch()
+        defer { try? Files.removeTree(directory) }
+        var configuration = RuntimeConfiguration(state: directory)
+        configuration.sharedNetworkNamespaces = "/run/netns"
+        try Files.makeDirectories(directory + "/netns")
+        try Files.write([], to: directory + "/netns/old")
+        #expect(RuntimePaths(configuration).networkNamespace("old") == directory + "/netns/old")
+        #expect(RuntimePaths(configuration).networkNamespace("new") == "/run/netns/martlet-new")
+    }
+
     /// A plugin that logs its input and answers a fixed result, or fails.
     private func plugin(_ directory: String, _ name: String, _ script: String) throws {
         let text =

@@ -21,6 +21,10 @@ package struct RuntimeConfiguration: Sendable {
     package var cniConfDir: String
     /// The directories of CNI plugin binaries.
     package var cniBinDirs: [String]
+    /// The plugins whose CNI configurations are passed over, if they come first in their chain.
+    package var ignoredNetworkPlugins: Set<String> = []
+    /// A directory for the pods' network namespaces that others use too, such as `/run/netns`; nil: one below `state`.
+    package var sharedNetworkNamespaces: String?
     /// Containers of sandboxes without a cgroup parent go below this group.
     package var cgroupParent: String
     /// True if the kubelet is told to use the systemd cgroup driver, unless pods run with the other one.
@@ -68,6 +72,9 @@ extension RuntimeConfiguration {
         let names = layout.isUnified ? ["crun", "runc"] : ["runc", "crun"]
         return try Self.find(names, "OCI runtime")
     }
+
+    /// The beginning of the names of this runtime's files in `sharedNetworkNamespaces`.
+    package static let namespacePrefix = "martlet-"
 
     package static let shimName = "containerd-shim-martlet-v1"
 

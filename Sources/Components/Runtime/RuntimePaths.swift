@@ -1,11 +1,15 @@
+internal import Linux
+
 /// The runtime's directory layout.
 struct RuntimePaths: Sendable {
     let root: String
     let state: String
+    private let sharedNetworkNamespaces: String?
 
     init(_ configuration: RuntimeConfiguration) {
         self.root = configuration.root
         self.state = configuration.state
+        self.sharedNetworkNamespaces = configuration.sharedNetworkNamespaces
     }
 
     var images: String { self.root + "/images" }
@@ -26,7 +30,13 @@ struct RuntimePaths: Sendable {
     var ociState: String { self.state + "/oci" }
     func sandbox(_ id: String) -> String { "\(self.sandboxes)/\(id)" }
     func bundle(_ id: String) -> String { "\(self.bundles)/\(id)" }
-    func networkNamespace(_ id: String) -> String { "\(self.networkNamespaces)/\(id)" }
+
+    /// The file that pins a sandbox's network namespace. A sandbox from before the shared directory keeps its file.
+    func networkNamespace(_ id: String) -> String {
+        let own = "\(self.networkNamespaces)/\(id)"
+        guard let shared = self.sharedNetworkNamespaces, !Files.exists(own) else { return own }
+        return "\(shared)/\(RuntimeConfiguration.namespacePrefix)\(id)"
+    }
 
     /// The attach socket, on which a container's shim hands out its output.
     func attachSocket(_ id: String) -> String { "\(self.sockets)/\(id.prefix(16)).a" }

@@ -52,7 +52,7 @@ struct VolumesAddOn: AddOn {
         let configuration = LocalVolumeDriver.Configuration(
             nodeName: node.options.nodeName,
             directory: node.layout.volumes,
-            socket: "\(node.layout.kubelet)/plugins_registry/local.sock"
+            socket: "\(node.options.kubeletDirectory)/plugins_registry/local.sock"
         )
         try await LocalVolumeDriver(configuration, clock: node.clock, logger: node.logger.of("local-volumes")).run()
     }

@@ -81,7 +81,8 @@ extension ClusterOptions {
         let defaults = [
             "--hostname-override": self.nodeName, "--node-ip": FamilyList.text(self.nodeAddresses),
             "--container-runtime-endpoint": self.externalRuntime?.socket ?? layout.runtimeSocket,
-            "--root-dir": layout.kubelet, "--pod-logs-dir": layout.podLogs, "--pod-manifest-path": layout.manifests,
+            "--root-dir": self.kubeletDirectory, "--pod-logs-dir": self.podLogsDirectory,
+            "--pod-manifest-path": layout.manifests,
             "--cluster-dns": self.dnsServiceAddress, "--cluster-domain": self.domain, "--address": self.anyAddress,
             "--port": "\(self.kubeletPort)", "--healthz-port": "0", "--cgroup-root": "/" + self.cgroupName,
             "--cgroup-driver": self.externalRuntime == nil && UnitManager.system != nil ? "systemd" : "cgroupfs",

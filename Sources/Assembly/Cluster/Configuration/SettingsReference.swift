@@ -26,7 +26,7 @@ package struct SettingsReference {
         "kubelet.address": "Listen address; by default all of the cluster's IP families.",
         "kubelet.clusterDNS": "DNS servers for pods; by default the cluster's own.",
         "kubelet.healthzPort": "Port of the kubelet's healthz endpoint; by default it has none.",
-        "kubelet.podLogsDir": "Directory for container logs; by default logs in the data directory.",
+        "kubelet.podLogsDir": "Directory for container logs; by default /var/log/pods, or logs in another --data-dir.",
         "kubelet.staticPodPath": "Directory of static pod manifests; by default manifests in the data directory.",
     ]
 

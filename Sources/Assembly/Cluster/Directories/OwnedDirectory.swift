@@ -100,7 +100,7 @@ extension OwnedDirectory {
             names: [
                 "pki", "store", "images", "kubelet", "manifests", "cni", "logs", "audit", "shim", "node-flags",
                 "api-servers", "pod-cidrs", "store-members", "before-upgrade", "nodes", "volumes", "crashes",
-                "user-kubeconfigs", "journal-unit", "proxy", "last-backup",
+                "user-kubeconfigs", "journal-unit", "proxy", "last-backup", "host-paths",
                 // The runtime's records, with what containers have written.
                 "sandboxes", "containers",
             ],

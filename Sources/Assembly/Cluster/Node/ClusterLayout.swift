@@ -5,6 +5,8 @@ internal import Runtime
 package struct ClusterLayout: Hashable, Sendable {
     /// The directory of the log of a node that has the default state directory.
     static let logDirectory = "/var/log/martlet"
+    /// The name of the built-in network's CNI configuration file.
+    static let networkListName = "10-martlet.conflist"
 
     private let dataDirectory: String
     private let stateDirectory: String
@@ -23,7 +25,7 @@ package struct ClusterLayout: Hashable, Sendable {
     package var store: String { "\(self.dataDirectory)/store" }
     /// The image store, and the archives that are imported into it at the start.
     package var images: String { "\(self.dataDirectory)/images" }
-    /// The kubelet's root directory, which holds the pods' volumes.
+    /// The kubelet's root directory, which holds the pods' volumes. They are mounted below `kubeletDirectory`.
     package var kubelet: String { "\(self.dataDirectory)/kubelet" }
     /// The persistent volumes and snapshots of the local driver.
     var volumes: String { "\(self.dataDirectory)/volumes" }
@@ -34,7 +36,7 @@ package struct ClusterLayout: Hashable, Sendable {
     /// The network configuration that CNI plugins read.
     package var networkConfiguration: String { "\(self.dataDirectory)/cni" }
     /// The CNI configuration file of the pod network.
-    var networkList: String { "\(self.networkConfiguration)/10-martlet.conflist" }
+    var networkList: String { "\(self.networkConfiguration)/\(Self.networkListName)" }
     /// A worker's kubeconfig, which names its client certificate.
     var kubeletKubeconfig: String { "\(self.pki)/kubelet.conf" }
     /// The node's private key for an encrypted pod network.
@@ -49,6 +51,8 @@ package struct ClusterLayout: Hashable, Sendable {
     var proxyVariables: SavedLines { SavedLines(path: "\(self.dataDirectory)/proxy") }
     /// The users' kubeconfigs that have this cluster's context, each as user ID, group ID and path.
     var userKubeconfigs: SavedLines { SavedLines(path: "\(self.dataDirectory)/user-kubeconfigs") }
+    /// The `HostPathRecord`.
+    var hostPaths: SavedLines { SavedLines(path: "\(self.dataDirectory)/host-paths") }
     /// The time of the last backup, in seconds since the epoch, and its path.
     var lastBackup: SavedLines { SavedLines(path: "\(self.dataDirectory)/last-backup") }
     /// The beginning of the paths of the `ComponentRecord`s.
@@ -73,7 +77,7 @@ package struct ClusterLayout: Hashable, Sendable {
     var journalUnit: SavedLines { SavedLines(path: "\(self.dataDirectory)/journal-unit") }
     /// The kernel's settings as they were before the cluster.
     package var kernelSettings: String { "\(self.stateDirectory)/kernel-settings" }
-    /// The logs of pods.
+    /// The logs of pods, or a link to them.
     package var podLogs: String { "\(self.dataDirectory)/logs" }
     /// The crash reports.
     var crashes: String { "\(self.dataDirectory)/crashes" }
@@ -85,15 +89,20 @@ extension ClusterOptions {
     /// The container runtime's configuration.
     var runtimeConfiguration: RuntimeConfiguration {
         let layout = ClusterLayout(self)
-        return RuntimeConfiguration(
+        var configuration = RuntimeConfiguration(
             address: layout.runtimeSocket,
             root: self.dataDirectory,
             state: self.stateDirectory,
             foreignShimPath: self.foreignShimPath,
             ociRuntime: self.ociRuntime,
-            cniConfDir: self.hasExternalNetwork ? "/etc/cni/net.d" : layout.networkConfiguration,
+            cniConfDir: self.networkDirectory,
             cgroupParent: "/" + self.cgroupName,
             registryConfigPath: self.registryConfigPath
         )
+        if !self.hasExternalNetwork { configuration.ignoredNetworkPlugins = HostPathConflict.providerPlugins }
+        if let paths = self.hostPaths, paths.hasNetworkNamespaces {
+            configuration.sharedNetworkNamespaces = paths.networkNamespaces
+        }
+        return configuration
     }
 }

@@ -34,6 +34,7 @@ struct NodeComponents: Sendable {
 
     /// Runs the components until the node's pod CIDR changes. Containers keep running after that.
     func run(didBecomeReady: @escaping @Sendable () -> Void) async throws {
+        try await self.handOverPodNetwork()
         guard self.options.isMultiNode else { return try await self.serve(didBecomeReady) }
         var node = self
         let isOffline: Bool
@@ -61,6 +62,7 @@ struct NodeComponents: Sendable {
     private func serve(isOffline: Bool = false, _ didBecomeReady: @escaping @Sendable () -> Void) async throws {
         var readiness = NodeReadiness(name: self.options.nodeName, client: self.registration.client, clock: self.clock)
         readiness.awaitsNetwork = self.options.hasExternalNetwork || self.options.externalRuntime != nil
+        await self.takeHostPaths()
         await self.importImageArchives()
         let last = isOffline ? nil : try await readiness.formerReport()
         let components = try await self.components()
@@ -93,6 +95,7 @@ struct NodeComponents: Sendable {
                     }
                 }
             }
+            if let paths = self.options.hostPaths { group.addPart("usual paths") { try await self.keep(paths) } }
             if self.options.isMultiNode {
                 group.addPart("registration") { try await self.registration.keep(as: self.options) }
             }
@@ -116,16 +119,18 @@ struct NodeComponents: Sendable {
     private func announceCrashes(on board: ProcessBoard) async throws {
         while true {
             try await self.clock.tick(every: Self.reconcileInterval)
-            await ControlPlaneNode.attempt(self.logger) { try await board.announceCrashes(by: self.recordCrash) }
+            await ControlPlaneNode.attempt(self.logger) {
+                try await board.announceCrashes { try await self.recordWarning($0, reason: "ProcessCrashed") }
+            }
         }
     }
 
-    /// Creates the event itself, since an `EventRecorder` drops what it cannot write, or still holds when its process
-    /// ends. The name follows from the summary, so that a second attempt makes no second event.
-    private func recordCrash(_ summary: String) async throws {
+    /// Creates an event of the Node itself, since an `EventRecorder` drops what it cannot write, or still holds when
+    /// its process ends. The name follows from the summary, so that a second attempt makes no second event.
+    func recordWarning(_ summary: String, reason: String) async throws {
         let node = CoreV1.ObjectReference(node: self.options.nodeName)
         var events = EventCorrelator(component: "martlet", host: node.name)
-        var event = events.observe(node, .warning, reason: "ProcessCrashed", message: summary, now: self.clock.now())
+        var event = events.observe(node, .warning, reason: reason, message: summary, now: self.clock.now())
         event.metadata.name = "\(node.name).\(HashName.sha256(summary).prefix(16))"
         do {
             try await self.registration.client.create(event)
@@ -179,9 +184,13 @@ struct NodeComponents: Sendable {
             masquerades: false,
             mtu: backend?.podMTU(nodeAddress: self.options.nodeAddress)
         )
-        guard (try? Files.read(self.layout.networkList)) != network else { return }
-        try Files.makeDirectories(self.layout.networkConfiguration)
-        try Files.replace(self.layout.networkList, with: network)
+        // An external runtime may be set to read the data directory.
+        for directory in Set([self.layout.networkConfiguration, self.options.networkDirectory]) {
+            let path = "\(directory)/\(ClusterLayout.networkListName)"
+            guard let content = try NetworkTemplate.update((try? Files.read(path)) ?? [], to: network) else { continue }
+            try Files.makeDirectories(directory)
+            try Files.replace(path, with: content)
+        }
     }
 
     private func runPodRouter() async throws {
@@ -233,7 +242,6 @@ struct NodeComponents: Sendable {
 
     private func runKubelet() async throws {
         if self.options.externalRuntime != nil { try await self.keepNetworkConfiguration() }
-        await ControlPlaneNode.attempt(self.logger) { try KubeletLink(self.options)?.ensure() }
         var configuration = try self.options.kubeletConfiguration()
         try await self.kubelet(&configuration, self.logger.of("kubelet")).run()
     }

@@ -70,7 +70,7 @@ struct ForegroundCluster {
         if self.options.hasExternalNetwork {
             self.console.line("The Node is NotReady until a CNI provider has configured /etc/cni/net.d.")
         } else if self.options.externalRuntime != nil {
-            let directory = ClusterLayout(self.options).networkConfiguration
+            let directory = self.options.networkDirectory
             self.console.line("The Node is NotReady unless the runtime reads its CNI configuration from \(directory).")
         }
         if let report = self.report { ReadyReport.send(to: report) }

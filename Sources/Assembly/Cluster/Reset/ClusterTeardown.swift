@@ -160,6 +160,7 @@ package struct ClusterTeardown {
                 try system.unmount(entry.target)
             }
         }
+        try self.options.hostPaths?.release()
     }
 
     /// - Returns: a line for each thing that stays.
@@ -178,7 +179,7 @@ package struct ClusterTeardown {
                 return "The context \(UserKubeconfig.contextName) stays in \(file.path): \(error)"
             }
         }
-        try KubeletLink(self.options)?.remove()
+        try self.options.hostPaths?.remove()
         try NodeLog(self.options).remove()
         let flags = "--data-dir \(self.options.dataDirectory) --state-dir \(self.options.stateDirectory)"
         // The order is reversed because the state directory may be inside the data directory.

@@ -1,3 +1,4 @@
+internal import Kubelet
 internal import Linux
 internal import LocalVolumes
 
@@ -21,6 +22,8 @@ package struct ResetPlan: Sendable {
     let volumes: [String]
     /// The log file, if it is outside the cluster's directories.
     let log: String?
+    /// The directory of the pods' logs, if it is outside the cluster's directories.
+    let podLogs: String?
     /// The process that runs the cluster.
     let process: Int32?
 
@@ -48,6 +51,7 @@ package struct ResetPlan: Sendable {
         self.volumes = Self.volumes(of: options)
         self.userKubeconfigs = UserKubeconfig.all(in: layout)
         self.log = layout.isUsualNode && Files.exists(layout.logFile) ? layout.logFile : nil
+        self.podLogs = options.hostPaths.flatMap { $0.hasLogs ? $0.logs.pods : nil }
         self.process = ProcessLock.holder(path: layout.pidFile)
         let path = self.parts.lazy.compactMap { $0.marker.flags["--kubeconfig"] }.first ?? options.kubeconfigPath
         // If there is no control plane here, the default kubeconfig may belong to another one, or be a user's copy.
@@ -102,6 +106,7 @@ package struct ResetPlan: Sendable {
             lines.append("\(part.directory.path): \(part.directory.summary)")
         }
         if let log { lines.append("\(log): the node's log") }
+        if let podLogs { lines.append("\(podLogs): the logs of this cluster's pods") }
         if let kubeconfig { lines.append("\(kubeconfig): the admin kubeconfig") }
         return lines + self.userKubeconfigs.map { "the context \(UserKubeconfig.contextName) in \($0.path)" }
     }

@@ -53,7 +53,7 @@ struct ContainerCollector: Sendable {
         }
         try await self.context.cri.removePodSandbox(sandbox.id)
         guard let pod = self.pods.pod(uid: uid) else { return }
-        await PodOperation.removeLogs(PodPaths(self.context.configuration, pod.metadata).logs)
+        await self.context.removeLogs(PodPaths(self.context.configuration, pod.metadata).logs)
     }
 }
 

@@ -6,10 +6,12 @@ struct PodPaths: Hashable, Sendable {
     let root: String
     let logs: String
     private let allLogs: String
+    private let sharesLogs: Bool
 
     init(_ configuration: Kubelet.Configuration, _ metadata: MetaV1.ObjectMeta) {
         self.root = "\(configuration.rootDirectory)/pods/\(metadata.uid)"
         self.allLogs = configuration.podLogsDirectory
+        self.sharesLogs = configuration.sharedLogs != nil
         self.logs = "\(configuration.podLogsDirectory)/\(metadata.namespace)_\(metadata.name)_\(metadata.uid)"
     }
 
@@ -19,8 +21,10 @@ struct PodPaths: Hashable, Sendable {
     }
 
     /// Creates and opens the directory of the pod's logs. Blocking.
-    @discardableResult func openLogs() throws(SyscallError) -> ConfinedDirectory {
-        try ConfinedDirectory(creating: self.allLogs).makeDirectory(self.logs)
+    @discardableResult func openLogs() throws -> ConfinedDirectory {
+        let directory = try ConfinedDirectory(creating: self.allLogs).makeDirectory(self.logs)
+        if self.sharesLogs { try SharedPodLogs.mark(directory.path) }
+        return directory
     }
 
     var volumes: String { self.root + "/volumes" }

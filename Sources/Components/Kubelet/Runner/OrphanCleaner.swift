@@ -74,6 +74,7 @@ struct OrphanCleaner: Sendable {
             }
         }
         await self.cleanLogs { !running.contains($0) && !self.pods.knows(uid: $0) }
+        await self.cleanLinks()
         await self.releaseClaims { !running.contains($0) && !self.pods.knows(uid: $0) }
     }
 
@@ -92,11 +93,33 @@ struct OrphanCleaner: Sendable {
     /// Removes the log directories of the pods whose UIDs `isOrphan` accepts.
     private func cleanLogs(_ isOrphan: (String) -> Bool) async {
         let root = self.tools.context.configuration.podLogsDirectory
+        let shared = self.tools.context.configuration.sharedLogs
         for name in (try? await FileThreads.run { try Files.names(in: root) }) ?? [] {
             // Pod log directories are named `<namespace>_<name>_<uid>`. Other logs may be here too.
             let parts = name.split(separator: "_", omittingEmptySubsequences: false)
             guard parts.count == 3, isOrphan(String(parts[2])) else { continue }
-            await PodOperation.removeLogs("\(root)/\(name)")
+            if let shared, (try? await FileThreads.run({ shared.owns(name) })) != true { continue }
+            await self.tools.context.removeLogs("\(root)/\(name)")
         }
+    }
+
+    /// Removes the log links of containers that the runtime no longer has.
+    private func cleanLinks() async {
+        // The links are read first, so that none belongs to a container that is newer than the list.
+        guard let shared = self.tools.context.configuration.sharedLogs,
+            let links = try? await FileThreads.run({ shared.ownLinks() }),
+            let containers = try? await self.tools.context.cri.listContainers()
+        else { return }
+        let stale = Set(links.keys).subtracting(
+            containers.map {
+                SharedPodLogs.linkName(
+                    pod: $0.labels[KubernetesLabel.podName] ?? "",
+                    namespace: $0.labels[KubernetesLabel.podNamespace] ?? "",
+                    container: $0.metadata.name,
+                    id: $0.id
+                )
+            }
+        )
+        try? await FileThreads.run { try shared.removeLinks(stale) }
     }
 }

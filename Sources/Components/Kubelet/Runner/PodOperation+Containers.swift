@@ -28,12 +28,30 @@ extension PodOperation {
         } catch {
             failure = StartFailure(.run, error.message)
         }
+        await self.linkLog(of: request, id: id)
         if failure == nil, let hook = container.lifecycle?.postStart {
             let result = await self.hooks.run(hook, of: container, id: id, timeout: nil)
             if case .failure = result { failure = StartFailure(.postStart, "PostStartHook failed") }
         }
         let observed = try? await CRIObserver(cri: self.cri).container(id, sandboxID: request.sandboxID)
         return .containerStarted(name: request.name, observed, failure)
+    }
+
+    /// Creates the link by which log shippers find a container's log. The container also runs without it.
+    private func linkLog(of request: StartRequest, id: String) async {
+        guard let shared = self.context.configuration.sharedLogs else { return }
+        let pod = self.pod.metadata
+        let name = SharedPodLogs.linkName(pod: pod.name, namespace: pod.namespace, container: request.name, id: id)
+        let log =
+            "\(self.paths.logs)/\(ContainerConfigBuilder.logPath(request.name, restartCount: request.restartCount))"
+        do {
+            try await FileThreads.run { try shared.link(name, to: log) }
+        } catch {
+            self.context.logger.warning(
+                "failed to link container log",
+                metadata: [LogKey.path: "\(log)", LogKey.error: "\(error)"]
+            )
+        }
     }
 
     private func create(_ container: CoreV1.Container, _ request: StartRequest) async throws -> String {

@@ -184,8 +184,16 @@ struct PodOperation: Sendable {
         try? await FileThreads.run { try ContainerLogRotation.removeAll(log) }
     }
 
-    static func removeLogs(_ path: String) async {
+}
+
+extension KubeletContext {
+    /// Removes the log directory of a pod, and the links into it.
+    func removeLogs(_ path: String) async {
+        let shared = self.configuration.sharedLogs
         // Errors are ignored, because leftover logs must not block the pod's removal.
-        try? await FileThreads.run { try Files.removeTree(path) }
+        try? await FileThreads.run {
+            if let shared { try shared.removeLinks(shared.ownLinks().filter { $0.value == path }.keys) }
+            try Files.removeTree(path)
+        }
     }
 }

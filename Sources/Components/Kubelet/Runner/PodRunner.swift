@@ -167,7 +167,7 @@ final class PodRunner: Sendable {
             do {
                 if !self.isGone.withLock({ $0 }) { try await self.tools.cluster.delete(pod) }
                 self.context.logger.succeeded(to: "delete terminated pod", self.name)
-                await PodOperation.removeLogs(PodPaths(self.context.configuration, pod.metadata).logs)
+                await self.context.removeLogs(PodPaths(self.context.configuration, pod.metadata).logs)
                 return self.send(.objectDeleted)
             } catch {
                 self.context.logger.failed(to: "delete terminated pod", self.name, cause: error)

@@ -40,4 +40,16 @@ package enum NetworkTemplate {
         ])
         return try JSONFile.encode(list)
     }
+
+    /// Returns the new content of the file that holds a template; nil if the file needs no change. Plugins that others
+    /// have chained to it stay, as istio-cni and linkerd-cni expect.
+    package static func update(_ present: [UInt8], to template: [UInt8]) throws -> [UInt8]? {
+        let found = try? JSONParser.parse(present)
+        let chained = (found?["plugins"]?.array ?? []).filter { plugin in
+            plugin["type"]?.string.map { !Self.plugins.contains($0) } ?? false
+        }
+        var wanted = try JSONParser.parse(template).object ?? [:]
+        wanted["plugins"] = .array((wanted["plugins"]?.array ?? []) + chained)
+        return found == .object(wanted) ? nil : try JSONFile.encode(JSONValue.object(wanted))
+    }
 }

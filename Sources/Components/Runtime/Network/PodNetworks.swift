@@ -19,7 +19,10 @@ final class PodNetworks: Sendable {
         self.records = records
         self.operations = operations
         self.monitor = monitor
-        self.configurations = NetworkConfigurations(directory: context.configuration.cniConfDir)
+        self.configurations = NetworkConfigurations(
+            directory: context.configuration.cniConfDir,
+            ignoredPlugins: context.configuration.ignoredNetworkPlugins
+        )
         self.plugins = NetworkPlugins(directories: context.configuration.cniBinDirs)
     }
 
@@ -162,41 +165,5 @@ final class PodNetworks: Sendable {
             try await self.admit(record, to: network)
         }
         return true
-    }
-}
-
-/// The CNI configurations of a host.
-struct NetworkConfigurations: Sendable {
-    let directory: String
-
-    /// The first list or single configuration by file name; files that are not valid are passed over, as libcni's users
-    /// do.
-    func current() throws -> NetworkList {
-        var complaint: String?
-        for name in (try? Files.names(in: self.directory)) ?? [] {
-            let isList = name.hasSuffix(".conflist")
-            guard isList || name.hasSuffix(".conf") || name.hasSuffix(".json") else { continue }
-            do {
-                let value = try JSONParser.parse(try Files.read("\(self.directory)/\(name)"))
-                if let list = Self.list(value, isList: isList) { return list }
-                complaint = "\(name) has no name or no plugins"
-            } catch let error as SyscallError where error.isNotFound {
-                continue
-            } catch {
-                complaint = "\(name) is not JSON"
-            }
-        }
-        throw RuntimeError(
-            .failedPrecondition,
-            "no CNI configuration in \(self.directory)" + (complaint.map { " (\($0))" } ?? "")
-        )
-    }
-
-    private static func list(_ value: JSONValue, isList: Bool) -> NetworkList? {
-        guard let name = value["name"]?.string, !name.isEmpty else { return nil }
-        let version = value["cniVersion"]?.string ?? "0.2.0"
-        let plugins = isList ? value["plugins"]?.array ?? [] : [value]
-        guard !plugins.isEmpty, plugins.allSatisfy({ $0["type"]?.string != nil }) else { return nil }
-        return NetworkList(name: name, version: version, plugins: plugins)
     }
 }

@@ -173,7 +173,7 @@ struct TrialPods: Sendable {
             try await client.create(objects.claim)
             try await client.create(objects.pod)
             let uid = try await self.started(TrialObjects.volumeName, client).metadata.uid
-            let mounts = "\(self.node.layout.kubelet)/pods/\(uid)/volumes/kubernetes.io~csi"
+            let mounts = "\(self.options.kubeletDirectory)/pods/\(uid)/volumes/kubernetes.io~csi"
             let (path, bytes) = ("\(mounts)/\(try Files.names(in: mounts).first ?? "")/mount/check", Array(uid.utf8))
             try await NetworkProbe.onThread(in: nil) {
                 try Files.replace(path, with: bytes)

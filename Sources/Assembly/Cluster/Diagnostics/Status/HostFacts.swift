@@ -36,6 +36,8 @@ struct HostFacts: Codable, Sendable {
     var firewallGaps: [String] = []
     /// A sentence for each of the cluster's ranges that the machine's own networks use too.
     var rangeCollisions: [String] = []
+    /// The conflicts at the paths that DaemonSets expect.
+    var pathConflicts: [HostPathConflict] = []
     /// The HTTP proxy for image pulls, without its password.
     var httpProxy: String?
 
@@ -85,7 +87,7 @@ struct HostFacts: Codable, Sendable {
                 remedy: "leave that network, or remove the route; only a new cluster can have other ranges"
             )
         }
-        return findings
+        return findings + self.pathConflicts.map(\.finding)
             + self.missingCgroupControllers.map {
                 Finding(
                     "the kernel's \($0) cgroup is off, so containers have no such limits",
@@ -142,6 +144,7 @@ extension HostFacts {
         (self.firewalls, self.managesFirewalls) = (firewall?.names ?? [], firewall?.isManaged ?? true)
         guard isRunning else { return }
         self.firewallGaps = firewall?.gaps ?? []
+        self.pathConflicts = options.hostPaths?.conflicts ?? []
         if self.uplink == nil {
             let follows = "wait ten seconds, in which the node follows its machine; else see `martlet logs network`"
             self.lostAddressRemedy = options.isNodeAddressFixed ? options.lostAddressRemedy : follows
