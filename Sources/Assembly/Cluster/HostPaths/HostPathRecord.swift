@@ -66,7 +66,7 @@ struct HostPathRecord: Sendable {
 
     /// A word that changes when a file does; nil if there is no regular file.
     static func version(of path: String) -> String? {
-        (try? FileVersion(path)).map { "\($0.inode ?? 0):\($0.sizeBytes):\($0.modifiedSeconds)" }
+        (try? FileStamp(path)).map { "\($0.inode ?? 0):\($0.sizeBytes):\($0.modifiedSeconds)" }
     }
 
     /// The details of the entries of one kind, by path.
