@@ -19,7 +19,8 @@ package final class ImageStore: Sendable {
 
     private struct Cache {
         var index = ImageIndex()
-        var identity: (device: UInt64, inode: UInt64)?
+        /// The file that was read. It is kept open, or a later index could get its inode and be taken for it.
+        var file: Descriptor?
     }
     private let cache = Mutex(Cache())
     /// True if a failed pull or import left data behind.
@@ -88,11 +89,12 @@ package final class ImageStore: Sendable {
 
     func index() throws -> ImageIndex {
         try self.cache.withLock { cache in
-            let identity = Files.identity(of: self.paths.index)
+            let (known, identity) = (cache.file.flatMap(Files.identity(of:)), Files.identity(of: self.paths.index))
             // Every change makes a new file.
-            if let known = cache.identity, let identity, known == identity { return cache.index }
+            if let known, let identity, known == identity { return cache.index }
+            let file = try? Descriptor(path: self.paths.index, .readOnly)
             cache.index = try JSONFile.read(ImageIndex.self, at: self.paths.index) ?? ImageIndex()
-            cache.identity = identity
+            cache.file = file
             return cache.index
         }
     }
@@ -103,7 +105,6 @@ package final class ImageStore: Sendable {
             var index = try JSONFile.read(ImageIndex.self, at: self.paths.index) ?? ImageIndex()
             try body(&index)
             try JSONFile.write(index, to: self.paths.index)
-            self.cache.withLock { $0.identity = nil }
         }
     }
 
