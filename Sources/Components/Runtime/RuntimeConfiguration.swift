@@ -32,6 +32,8 @@ package struct RuntimeConfiguration: Sendable {
     /// The directory that configures registry mirrors, laid out as containerd's `certs.d`; no mirrors if it does not
     /// exist.
     package var registryConfigPath: String
+    /// The other nodes that images are fetched from; nil to use only registries.
+    package var imagePeers: ImagePeers?
     /// The observer that is notified of the sandboxes' addresses.
     package var networkObserver: (any PodNetworkObserver)?
 

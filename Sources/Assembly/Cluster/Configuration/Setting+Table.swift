@@ -91,6 +91,10 @@ extension Setting {
             ]
         )
         + Self.section(.cluster, [("featureGates", "feature-gates", .features), ("skipPhases", "skip-phases", .list)])
+        + Self.section(
+            .cluster,
+            [("runtime.imageSharing", "image-sharing", .choice(["auto", "trusting", "strict", "none"]))]
+        )
 
     private static let network =
         Self.section(

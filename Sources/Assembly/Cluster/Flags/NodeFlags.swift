@@ -1,6 +1,7 @@
 internal import ArgumentParser
 internal import Core
 internal import Linux
+internal import Runtime
 
 /// The flags that `up`, `init`, `join` and `restore` have in common: one for each `Setting`.
 ///
@@ -72,8 +73,19 @@ struct RuntimeFlags: ParsableArguments {
     var ociRuntime: String?
     @Option(help: "Path of a containerd shim for the built-in runtime to use instead of its own.")
     var runtimeShim: String?
+    @Option(
+        help: """
+            Fetch images from other nodes: auto (a worker's tags count only if the registry gives none), trusting (all \
+            nodes' tags come before the registry), strict (only control planes' tags count), or none.
+            """
+    )
+    var imageSharing = ImageSharing.auto.rawValue
 
     func apply(to options: inout ClusterOptions) throws {
+        guard let sharing = ImageSharing(rawValue: self.imageSharing) else {
+            throw BootstrapError(.badOption, "--image-sharing \(self.imageSharing): use auto, trusting, strict or none")
+        }
+        options.imageSharing = sharing
         (options.ociRuntime, options.foreignShimPath) = (self.ociRuntime, self.runtimeShim)
         guard let endpoint = self.containerRuntimeEndpoint else { return }
         let path = String(endpoint.trimmingPrefix("unix://"))

@@ -4,6 +4,7 @@ internal import Core
 internal import Identity
 internal import KubernetesAPI
 internal import Proxy
+internal import Runtime
 
 extension ClusterOptions {
     /// The flags that produce these options, by name. Values that have several spellings are normalized.
@@ -41,6 +42,7 @@ extension ClusterOptions {
         for (flag, value) in self.addOns.all.flatMap(\.flags) { flags[flag] = value }
         flags["--cloud-provider"] = self.hasCloudProvider ? "external" : nil
         flags["--admin-network-policy"] = self.hasAdminNetworkPolicy ? "true" : nil
+        flags["--image-sharing"] = self.imageSharing == .auto ? nil : self.imageSharing.rawValue
         flags["--has-store"] = self.hasStore ? "true" : nil
         flags["--kubeadm-cluster"] = self.isInKubeadmCluster ? "true" : nil
         for flag in LocalCluster.Shape.flagNames { flags[flag] = self.localNodes?.flags[flag] }

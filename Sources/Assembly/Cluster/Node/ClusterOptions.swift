@@ -3,6 +3,7 @@ package import Core
 package import KubernetesAPI
 internal import Logs
 internal import Proxy
+internal import Runtime
 
 /// All options of a cluster on one machine. Several clusters can share a machine if their directories and ports differ.
 package struct ClusterOptions: Hashable, Sendable {
@@ -88,6 +89,8 @@ package struct ClusterOptions: Hashable, Sendable {
     var ociRuntime: String?
     /// The containerd shim that the built-in runtime uses instead of its own, if any.
     var foreignShimPath: String?
+    /// The mode in which images travel between nodes.
+    var imageSharing = ImageSharing.auto
     /// The labels and taints of the Node.
     var marks = NodeMarks()
     /// The API server's address for other nodes; nil for a cluster that none can join.

@@ -44,6 +44,7 @@ extension ControlPlaneNode {
             registration: registration,
             supervisor: self.supervisor,
             console: self.console,
+            nodeTLS: self.identity.clientConfiguration(.kubelet).tls,
             client: self.client
         ) { configuration, logger in
             configuration.serverCertificate = self.identity.certificate(.kubeletServer)

@@ -8,6 +8,7 @@ internal import Linux
 internal import Logging
 internal import Proxy
 internal import Runtime
+internal import Transport
 internal import Wire
 
 /// The components that every node runs, the control plane's as well as a worker.
@@ -23,6 +24,8 @@ struct NodeComponents: Sendable {
     let registration: NodeRegistration
     let supervisor: Supervisor
     let console: Console
+    /// The cluster's CA and the kubelet's client certificate, with which the node fetches images from others.
+    let nodeTLS: TLSClientConfiguration?
     /// Makes the API client of a component.
     let client: @Sendable (ClusterCertificate) throws -> KubernetesClient
     /// Makes the kubelet, with the certificates of this kind of node.
@@ -237,12 +240,25 @@ struct NodeComponents: Sendable {
         var configuration = self.options.runtimeConfiguration
         configuration.prefersSystemdCgroups = try self.options.kubeletConfiguration().cgroupDriver == .systemd
         configuration.networkObserver = attachments.map(NetworkPolicyGate.init)
-        try await RuntimeService(configuration, clock: self.clock, logger: self.logger.of("runtime")).run()
+        let logger = self.logger.of("runtime")
+        try await withThrowingTaskGroup(of: Void.self) { group in
+            if self.options.sharesImages, let tls = self.nodeTLS {
+                let sources = ImageSources(self.options, client: self.registration.client, logger: logger)
+                configuration.imagePeers = sources.peers(tls: tls)
+                group.addPart("image events") { await sources.recorder.run() }
+            }
+            defer { group.cancelAll() }
+            try await RuntimeService(configuration, clock: self.clock, logger: logger).run()
+        }
     }
 
     private func runKubelet() async throws {
         if self.options.externalRuntime != nil { try await self.keepNetworkConfiguration() }
         var configuration = try self.options.kubeletConfiguration()
+        if self.options.sharesImages {
+            let server = ImageServer(try ImageStore(directory: self.layout.images), logger: self.logger.of("runtime"))
+            configuration.imageServer = { try await server.answer($0, from: $1, to: $2) }
+        }
         try await self.kubelet(&configuration, self.logger.of("kubelet")).run()
     }
 

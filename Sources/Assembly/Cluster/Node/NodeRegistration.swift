@@ -14,7 +14,7 @@ internal import Wire
 struct NodeRegistration: Sendable {
     /// The annotation by which a worker asks for its Node to be deleted, which it may not do itself.
     static let leavingAnnotation = "martlet.io/leaving"
-    private static let controlPlaneLabel = "node-role.kubernetes.io/control-plane"
+    static let controlPlaneLabel = "node-role.kubernetes.io/control-plane"
 
     let options: ClusterOptions
     let client: KubernetesClient

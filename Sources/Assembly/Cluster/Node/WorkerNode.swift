@@ -81,6 +81,7 @@ struct WorkerNode: Sendable {
             registration: .init(options: self.options, client: credentials.client, logger: self.logger) { annotations },
             supervisor: self.supervisor,
             console: self.console,
+            nodeTLS: credentials.tls,
             client: { _ in credentials.client },
             kubelet: { configuration, logger in
                 configuration.clientCAPEM = authorityPEM

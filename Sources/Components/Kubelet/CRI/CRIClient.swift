@@ -227,10 +227,12 @@ struct CRIClient: Sendable {
     func pullImage(
         _ name: String,
         auth: CRI.AuthConfig?,
+        acceptsCached: Bool,
         sandboxConfig: CRI.PodSandboxConfig
     ) async throws(CRIError) -> String {
         var request = CRI.PullImageRequest()
         request.image = Self.imageSpec(name)
+        request.image.annotations[KubernetesLabel.imagePullPolicy] = acceptsCached ? "IfNotPresent" : "Always"
         if let auth { request.auth = auth }
         request.sandboxConfig = sandboxConfig
         let response = try await self.call(CRI.ImageService.pullImage, request, timeout: .seconds(3600))

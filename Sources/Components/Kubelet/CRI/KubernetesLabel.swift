@@ -9,4 +9,6 @@ enum KubernetesLabel {
     static let terminationMessagePath = "io.kubernetes.container.terminationMessagePath"
     static let terminationMessagePolicy = "io.kubernetes.container.terminationMessagePolicy"
     static let terminationGracePeriod = "io.kubernetes.pod.terminationGracePeriod"
+    /// The annotation of an image to pull that tells Martlet's runtime the pull policy, for which CRI has no field.
+    static let imagePullPolicy = "martlet.io/image-pull-policy"
 }

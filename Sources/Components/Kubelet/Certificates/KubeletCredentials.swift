@@ -3,7 +3,7 @@ internal import Identity
 package import KubernetesClient
 internal import Linux
 package import Logging
-internal import Transport
+package import Transport
 internal import Wire
 
 /// The kubelet's credentials for the API server: from its kubeconfig or, on a new node, obtained with a bootstrap
@@ -31,6 +31,8 @@ package struct KubeletCredentials: Sendable {
 
     /// The client that uses these credentials.
     package let client: KubernetesClient
+    /// The client's TLS configuration, with the current client certificate.
+    package let tls: TLSClientConfiguration?
     /// The manager that rotates the client certificate; nil if rotation is off.
     let manager: CertificateManager?
 
@@ -57,18 +59,17 @@ package struct KubeletCredentials: Sendable {
             try await bootstrap.run(writing: options.kubeconfigPath)
         }
         let connection = try Self.connection(options.kubeconfigPath)
+        var configuration = try ClientConfiguration(connection, userAgent: Self.userAgent)
         guard options.rotates else {
-            self.client = try KubernetesClient(
-                ClientConfiguration(connection, userAgent: Self.userAgent),
-                logger: logger
-            )
+            self.client = try KubernetesClient(configuration, logger: logger)
+            self.tls = configuration.tls
             self.manager = nil
             return
         }
-        var configuration = try ClientConfiguration(connection, userAgent: Self.userAgent)
         let certificate = RenewableCertificate(store.current() ?? connection.clientKeyPair)
         configuration.tls?.certificate = certificate
         self.client = try KubernetesClient(configuration, logger: logger)
+        self.tls = configuration.tls
         self.manager = CertificateManager(
             CertificateManager.Plan(profile: profile, signer: .client, store: store),
             requester: CertificateRequester(client: self.client, clock: clock),

@@ -4,6 +4,9 @@ package import Transport
 extension Kubelet {
     /// The kubelet's configuration.
     package struct Configuration: Sendable {
+        /// Answers a request from the node that has the given name.
+        package typealias NodeHandler = @Sendable (HTTPServerRequest, String, HTTPResponseWriter) async throws -> Void
+
         /// The node's name.
         package var nodeName: String
         /// Says whether this node is the cluster's only control plane, whose heartbeats no other machine waits for.
@@ -59,6 +62,8 @@ extension Kubelet {
         package var clientCAPEM: String?
         /// Authentication and authorization for the kubelet's server.
         package var access = AccessOptions()
+        /// The handler of other nodes' requests below `/images`; nil if the node shares no images.
+        package var imageServer: NodeHandler?
         /// The maximum number of pods, which the node reports to the scheduler.
         package var maxPods = 110
         /// The size above which a container's log is rotated.

@@ -29,11 +29,15 @@ extension PodOperation {
         }
         var failure = OperationError("no credentials")
         // Each matching credential is tried in turn, as in Kubernetes. Without any, the pull is anonymous.
-        for auth in candidates.isEmpty ? [nil] : candidates.map(Optional.some) {
+        let attempts = candidates.isEmpty ? [nil] : candidates.map(Optional.some)
+        for (position, auth) in attempts.enumerated() {
+            // Another node must not stand in for a registry that may still accept the next credential.
+            let acceptsCached = container.imagePullPolicy != .always && position == attempts.count - 1
             do throws(CRIError) {
                 let reference = try await self.cri.pullImage(
                     container.image,
                     auth: auth,
+                    acceptsCached: acceptsCached,
                     sandboxConfig: sandboxConfig
                 )
                 let size = try await self.cri.imageStatus(container.image)?.size ?? 0

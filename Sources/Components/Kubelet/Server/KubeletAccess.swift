@@ -72,6 +72,15 @@ final class KubeletAccess: Sendable {
 
     // MARK: Who
 
+    /// Returns the name of the node whose client certificate the request has; nil for any other client.
+    func node(of request: HTTPServerRequest) -> String? {
+        let prefix = "system:node:"
+        guard let user = self.certified(request.peer), user.groups.contains("system:nodes"),
+            user.username.hasPrefix(prefix)
+        else { return nil }
+        return String(user.username.dropFirst(prefix.count)).nonEmpty
+    }
+
     private func user(of request: HTTPServerRequest) async -> AuthenticationV1.UserInfo? {
         if let header = request.head.headers.first("authorization"), let token = Self.token(header) {
             return await self.bearer(of: token)

@@ -24,6 +24,12 @@ struct KubeletHandler: HTTPHandler {
     }
 
     private func answer(_ request: HTTPServerRequest, _ response: HTTPResponseWriter) async throws {
+        if request.head.path.hasPrefix("/images/"), let serve = self.context.configuration.imageServer,
+            let node = self.access.node(of: request)
+        {
+            request.connection?.didAuthenticate()
+            return try await serve(request, node, response)
+        }
         switch await self.access.decide(request) {
         case .allowed: request.connection?.didAuthenticate()
         case .unauthorized: return try await Self.reply(response, status: 401, text: "Unauthorized")

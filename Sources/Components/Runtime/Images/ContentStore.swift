@@ -42,9 +42,7 @@ struct ContentStore: Sendable {
     ) throws -> ImageDigest {
         if let expected, self.contains(expected) { return expected }
         let digest = try digest ?? Self.digest(ofFile: file)
-        if let expected, digest != expected {
-            throw RuntimeError(.corrupt, "digest mismatch: content \(expected) has the digest \(digest)")
-        }
+        try expected?.verify(digest)
         if !isDurable { try Descriptor(path: file, .readOnly).sync() }
         try Files.setMode(file, 0o644)
         try Files.rename(file, to: self.paths.blob(digest))

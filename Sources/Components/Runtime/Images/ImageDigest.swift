@@ -38,5 +38,12 @@ package struct ImageDigest: Hashable, Sendable, Codable, CustomStringConvertible
         try container.encode(self.description)
     }
 
+    /// Throws `corrupt` unless the digest of the content that was found is this one.
+    func verify(_ found: ImageDigest) throws {
+        guard found == self else {
+            throw RuntimeError(.corrupt, "digest mismatch: content \(self) has the digest \(found)")
+        }
+    }
+
     package var description: String { "sha256:" + self.hex }
 }

@@ -28,7 +28,7 @@ struct ImageIndex: Codable, Sendable {
     mutating func insert(_ record: ImageRecord) {
         for index in self.images.indices where self.images[index].id != record.id {
             guard self.images[index].tags.contains(where: record.tags.contains) else { continue }
-            self.images[index].tags.removeAll { record.tags.contains($0) }
+            self.images[index].untag(record.tags)
             if self.images[index].tags.isEmpty { self.images[index].isPinned = false }
         }
         if let index = self.images.firstIndex(where: { $0.id == record.id }) {
@@ -37,6 +37,9 @@ struct ImageIndex: Codable, Sendable {
             merged.digests = Self.union(self.images[index].digests, record.digests)
             merged.blobs = Self.union(self.images[index].blobs, record.blobs)
             merged.isPinned = self.images[index].isPinned || record.isPinned
+            if let shared = self.images[index].sharedNames {
+                merged.sharedNames = shared.merging(record.sharedNames ?? [:]) { $1 }
+            }
             self.images[index] = merged
         } else {
             self.images.append(record)
@@ -51,7 +54,7 @@ struct ImageIndex: Codable, Sendable {
         let reference = ImageReference(text)
         let tag = reference?.tagged
         if reference?.digest == nil, let tag, found.tags.contains(tag), found.tags.count > 1 {
-            self.images[index].tags.removeAll { $0 == tag }
+            self.images[index].untag([tag])
         } else {
             self.images.remove(at: index)
         }

@@ -18,4 +18,20 @@ package struct ImageRecord: Codable, Sendable, Hashable {
     package var user: String
     /// True if garbage collection keeps the image. It can still be removed explicitly.
     package var isPinned: Bool
+    /// The tags and digests that other nodes may resolve; nil if the image has never had any.
+    var sharedNames: [String: SharedImageName]?
+
+    /// The blobs that other nodes may fetch. Of a private image, these are not the documents whose digests the API
+    /// shows, since they lead to all the rest.
+    var sharedBlobs: [ImageDigest] {
+        guard self.sharedNames == nil else { return self.blobs }
+        let documents = [self.id, self.manifest] + self.digests.compactMap { ImageReference($0)?.digest }
+        return self.blobs.filter { !documents.contains($0) }
+    }
+
+    /// Removes tags from the image.
+    mutating func untag(_ tags: [String]) {
+        self.tags.removeAll(where: tags.contains)
+        for tag in tags { self.sharedNames?[tag] = nil }
+    }
 }

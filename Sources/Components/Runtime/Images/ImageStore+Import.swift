@@ -105,7 +105,7 @@ extension ImageStore {
                 tags: references.compactMap(\.tagged),
                 digests: references.map { "\($0.name)@\(digest)" },
                 indexDigest: digest == manifest ? nil : digest,
-                isPinned: true
+                origin: .archive
             )
         }
     }
@@ -179,7 +179,7 @@ extension ImageStore {
             ImageParts(manifest: digest, in: self.content),
             tags: references.compactMap(\.tagged),
             digests: Set(references.map(\.name)).sorted().map { "\($0)@\(digest)" },
-            isPinned: true
+            origin: .archive
         )
     }
 

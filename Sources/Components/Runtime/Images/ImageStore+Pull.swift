@@ -5,13 +5,35 @@ package import Logging
 extension ImageStore {
     private static let layersAtATime = 3
 
-    /// Pulls an image from its registry. Content that is already in the store is not fetched again, and the image
+    /// The places that a pull fetches from.
+    private struct Sources {
+        let registry: RegistryClient
+        let peers: PeerClient?
+
+        func blob(_ blob: ImageDescriptor, to file: ArrivingFile) async throws {
+            if try await self.peers?.blob(blob, to: file) == true { return }
+            try await self.registry.blob(blob.digest, size: blob.size, to: file.path, onWrite: file.grow)
+        }
+    }
+
+    /// Pulls an image from its registry. Blobs that are already in the store are not fetched again, and the image
     /// becomes visible once it is complete and unpacked. Concurrent pulls fetch and unpack shared content only once.
     /// - Parameter hosts: the hosts that serve each registry's images.
     package func pull(
         _ name: String,
         from hosts: RegistryHosts = RegistryHosts(),
         credentials: RegistryCredentials? = nil,
+        logger: Logger
+    ) async throws -> ImageRecord {
+        try await self.pull(name, from: hosts, credentials: credentials, peers: nil, logger: logger)
+    }
+
+    /// Pulls an image, and takes what it can from other nodes.
+    func pull(
+        _ name: String,
+        from hosts: RegistryHosts,
+        credentials: RegistryCredentials?,
+        peers: PeerClient?,
         logger: Logger
     ) async throws -> ImageRecord {
         guard let reference = ImageReference(name) else {
@@ -24,31 +46,88 @@ extension ImageStore {
             clock: self.clock,
             logger: logger
         )
+        let sources = Sources(registry: client, peers: peers)
+        let result: Result<ImageRecord, any Error>
         do {
-            let image = try await self.ingest { try await self.pullAgainIfSwept(reference, client) }
-            await client.shutdown()
-            return image
+            result = .success(try await self.ingest { try await self.pullAgainIfSwept(reference, sources) })
         } catch {
-            await client.shutdown()
-            throw error
+            result = .failure(peers?.explain(error) ?? error)
         }
+        await client.shutdown()
+        await peers?.shutdown()
+        return try result.get()
     }
 
-    private func pullAgainIfSwept(_ reference: ImageReference, _ client: RegistryClient) async throws -> ImageRecord {
+    private func pullAgainIfSwept(_ reference: ImageReference, _ sources: Sources) async throws -> ImageRecord {
         do {
-            return try await self.pull(reference, client)
+            return try await self.pull(reference, sources)
         } catch let error as RuntimeError where error.code == .aborted {
-            return try await self.pull(reference, client)
+            return try await self.pull(reference, sources)
         }
     }
 
-    private func pull(_ reference: ImageReference, _ client: RegistryClient) async throws -> ImageRecord {
-        let outer = try await self.storeManifest(reference.remoteName, client)
+    /// Resolves the name by the word of other nodes or of the registry, in the order that `ImageSharing` chooses.
+    private func pull(_ reference: ImageReference, _ sources: Sources) async throws -> ImageRecord {
+        let (choice, registry) = (await sources.peers?.resolve(reference), sources.registry)
+        if case .first(let digest, let nodes) = choice,
+            let image = try await self.copy(reference, as: digest, from: nodes, sources)
+        {
+            return image
+        }
+        let outer: [UInt8]
+        do {
+            // The registry is asked even for a manifest that is in the store, since its answer is the pod's permission.
+            outer = try await registry.manifest(reference.remoteName)
+        } catch {
+            guard case .last(let digest, let nodes) = choice, !Task.isCancelled,
+                let image = try await self.copy(reference, as: digest, from: nodes, sources)
+            else { throw error }
+            return image
+        }
+        let origin: Origin = registry.isAnonymous ? .registry : .privateRegistry
+        return try await self.pull(reference, outer: outer, origin: origin, sources) {
+            try await registry.manifest($0.description)
+        }
+    }
+
+    /// Pulls the image that other nodes have under a name; returns nil if that fails through a fault of theirs.
+    private func copy(
+        _ reference: ImageReference,
+        as digest: ImageDigest,
+        from nodes: [ImagePeer],
+        _ sources: Sources
+    ) async throws -> ImageRecord? {
+        guard let peers = sources.peers else { return nil }
+        do {
+            let outer = try await peers.manifest(digest, from: nodes)
+            let image = try await self.pull(reference, outer: outer, origin: .node, sources) {
+                try await peers.manifest($0, from: nodes)
+            }
+            peers.didResolve(by: nodes)
+            return image
+        } catch let error as RuntimeError where error.code == .aborted || error.code == .exhausted {
+            throw error
+        } catch  where !(error is SyscallError) && !Task.isCancelled {
+            peers.didFail(toCopy: reference, from: nodes, error)
+            return nil
+        }
+    }
+
+    /// Pulls the image that a manifest or an index describes.
+    /// - Parameter fetchManifest: fetches and verifies a manifest that an index refers to.
+    private func pull(
+        _ reference: ImageReference,
+        outer document: [UInt8],
+        origin: Origin,
+        _ sources: Sources,
+        fetchManifest: (ImageDigest) async throws -> [UInt8]
+    ) async throws -> ImageRecord {
+        let outer = try await self.storeManifest(document)
         var digest = outer
         var manifest = try self.manifest(digest)
         for _ in 0..<Self.indexesMax where manifest.manifests != nil {
             let variant = try manifest.variantForThisMachine(of: "\(reference)")
-            digest = try await self.storeManifest(variant.digest.description, client)
+            digest = try await self.storeManifest(try await fetchManifest(variant.digest))
             manifest = try self.manifest(digest)
         }
         try manifest.checkIsImage("\(reference)")
@@ -56,14 +135,15 @@ extension ImageStore {
             throw RuntimeError(.corrupt, "\(reference): manifest \(digest) has no configuration or no layers")
         }
         try self.checkRoom(for: [config] + layers)
-        _ = try await self.fetch(config, client)
+        await sources.peers?.locate(Set(([config] + layers).map(\.digest).filter { !self.content.contains($0) }))
+        _ = try await self.fetch(config, sources)
         let (inner, tags) = (digest, reference.tagged.map { [$0] } ?? [])
         let parts = try ImageParts(manifest: inner, in: self.content)
         let wanted = Array(zip(layers, parts.layers))
         try await withThrowingTaskGroup(of: Void.self) { group in
             for position in wanted.indices {
                 if position >= Self.layersAtATime { try await group.next() }
-                group.addTask { try await self.install(wanted[...position], client) }
+                group.addTask { try await self.install(wanted[...position], sources) }
             }
             try await group.waitForAll()
         }
@@ -72,7 +152,8 @@ extension ImageStore {
                 parts,
                 tags: reference.digest == nil ? tags : [],
                 digests: ["\(reference.name)@\(outer)"],
-                indexDigest: outer == inner ? nil : outer
+                indexDigest: outer == inner ? nil : outer,
+                origin: origin
             )
         }
     }
@@ -81,11 +162,9 @@ extension ImageStore {
         try JSONFile.decode(ImageManifest.self, from: try self.content.read(digest), "manifest \(digest)")
     }
 
-    private func storeManifest(_ name: String, _ client: RegistryClient) async throws -> ImageDigest {
-        if let digest = ImageDigest(name), self.content.contains(digest) { return digest }
-        let bytes = try await client.manifest(name)
+    private func storeManifest(_ bytes: [UInt8]) async throws -> ImageDigest {
         // The write is serialized, because concurrent pulls would write the same file.
-        return try await self.inTurn(ImageDigest(of: bytes).description) {
+        try await self.inTurn(ImageDigest(of: bytes).description) {
             try await BlockingWork.run { try self.content.store(bytes) }
         }
     }
@@ -112,15 +191,15 @@ extension ImageStore {
     /// fetched by the first task that needs it.
     private func install(
         _ layers: ArraySlice<(ImageDescriptor, LayerStore.Layer)>,
-        _ client: RegistryClient
+        _ sources: Sources
     ) async throws {
         guard let (descriptor, layer) = layers.last else { return }
         try await self.inTurn(layer.name) {
             let isThere = self.layers.contains(layer)
-            let unpacked = try await self.fetch(descriptor, unpacking: isThere ? nil : layer, client)
+            let unpacked = try await self.fetch(descriptor, unpacking: isThere ? nil : layer, sources)
             guard !isThere else { return }
             do {
-                try await self.install(layers.dropLast(), client)
+                try await self.install(layers.dropLast(), sources)
             } catch {
                 if let unpacked { self.layers.discard(unpacked) }
                 throw error
@@ -137,7 +216,7 @@ extension ImageStore {
     private func fetch(
         _ descriptor: ImageDescriptor,
         unpacking layer: LayerStore.Layer? = nil,
-        _ client: RegistryClient
+        _ sources: Sources
     ) async throws -> LayerStore.Unpacked? {
         try await self.inTurn(descriptor.digest.description) {
             // Another pull may have fetched it meanwhile.
@@ -146,7 +225,7 @@ extension ImageStore {
             defer { try? Files.remove(file.path) }
             async let unpacking = self.unpack(layer, from: file)
             do {
-                try await client.blob(descriptor.digest, size: descriptor.size, to: file.path, onWrite: file.grow)
+                try await sources.blob(descriptor, to: file)
             } catch {
                 file.finish(isWhole: false)
                 throw error

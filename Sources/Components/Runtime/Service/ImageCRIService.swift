@@ -25,13 +25,7 @@ struct ImageCRIService: Sendable {
             }
         }
         router.register(Methods.pullImage) { request, _ in
-            let credentials = request.underlying.has(2) ? RegistryCredentials(request.auth) : nil
-            let image = try await engine.images.pull(
-                request.image.image,
-                from: RegistryHosts(directory: engine.context.configuration.registryConfigPath),
-                credentials: credentials,
-                logger: engine.context.logger
-            )
+            let image = try await self.pull(request)
             return CRI.PullImageResponse { $0.imageRef = image.digests.first ?? image.id.description }
         }
         router.register(Methods.removeImage) { request, _ in
@@ -52,6 +46,24 @@ struct ImageCRIService: Sendable {
                 $0.containerFilesystems = [images]
             }
         }
+    }
+
+    private func pull(_ request: CRI.PullImageRequest) async throws -> ImageRecord {
+        let (context, name) = (self.engine.context, request.image.image)
+        let settings = context.configuration.imagePeers
+        let resolvesNames = request.image.annotations[ImagePeers.policyAnnotation] == "IfNotPresent"
+        let peers = settings.map {
+            PeerClient($0, resolvesNames: resolvesNames, clock: context.clock, logger: context.logger)
+        }
+        let image = try await self.engine.images.pull(
+            name,
+            from: RegistryHosts(directory: context.configuration.registryConfigPath),
+            credentials: request.underlying.has(2) ? RegistryCredentials(request.auth) : nil,
+            peers: peers,
+            logger: context.logger
+        )
+        if let summary = peers?.summary(of: name) { settings?.report(summary, request.sandboxConfig.metadata) }
+        return image
     }
 
     private static func message(_ image: ImageRecord) -> CRI.Image {

@@ -13,11 +13,12 @@ final class BlobDownload: Sendable {
     /// The write batch size. The network delivers smaller chunks.
     private static let batchBytes = 256 << 10
 
-    private let connection: RegistryConnection
+    private let source: any BlobSource
     private let digest: ImageDigest
     private let size: Int64
     private let path: String
     private let idleTimeout: Duration
+    private let resumes: Bool
     private let clock: any WallClock
     private let onWrite: @Sendable () -> Void
     /// The number of bytes received in all attempts.
@@ -29,21 +30,24 @@ final class BlobDownload: Sendable {
 
     /// - Parameters:
     ///   - idleTimeout: how long the host may send nothing.
+    ///   - resumes: false to give up at the first failure, because there are other sources.
     ///   - onWrite: called whenever more data has been written to the file.
     init(
-        _ connection: RegistryConnection,
+        _ source: any BlobSource,
         _ digest: ImageDigest,
         size: Int64,
         path: String,
         idleTimeout: Duration = .seconds(60),
+        resumes: Bool = true,
         clock: any WallClock,
         onWrite: @escaping @Sendable () -> Void = {}
     ) {
-        self.connection = connection
+        self.source = source
         self.digest = digest
         self.size = size
         self.path = path
         self.idleTimeout = idleTimeout
+        self.resumes = resumes
         self.clock = clock
         self.onWrite = onWrite
     }
@@ -56,13 +60,13 @@ final class BlobDownload: Sendable {
         while true {
             do {
                 if try await self.attempt() { return ImageDigest(self.hash.withLock { $0.finalize() }) }
-                throw RuntimeError(.unavailable, "\(self.digest): unexpected EOF from the registry")
+                throw RuntimeError(.unavailable, "\(self.digest): unexpected EOF from the server")
             } catch let error as RuntimeError where error.code != .unavailable {
                 throw error
             } catch let error as SyscallError {
                 // A disk error is not retried, because it is unknown how much of the last write reached the file.
                 throw error
-            } catch  where !Task.isCancelled {
+            } catch  where self.resumes && !Task.isCancelled {
                 let now = self.received.load(ordering: .relaxed)
                 fruitless = now > most ? 0 : fruitless + 1
                 most = max(most, now)
@@ -85,7 +89,7 @@ final class BlobDownload: Sendable {
 
     private func receive() async throws {
         let offset = self.received.load(ordering: .relaxed)
-        let (body, isPart) = try await self.connection.blob(self.digest, from: offset)
+        let (body, isPart) = try await self.source.blob(self.digest, size: self.size, from: offset)
         if !isPart {
             self.received.store(0, ordering: .relaxed)
             self.hash.withLock { $0 = SHA256() }

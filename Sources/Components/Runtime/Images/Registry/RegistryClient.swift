@@ -24,6 +24,11 @@ final class RegistryClient: Sendable {
         self.logger = logger
     }
 
+    /// True if neither the pod nor the node's settings supply anything that a host could take for credentials.
+    var isAnonymous: Bool {
+        self.connections.allSatisfy { $0.credentials == nil && $0.host.headers.isEmpty && !$0.host.hasCertificate }
+    }
+
     /// A manifest or index, by tag or digest; the bytes have been checked against the digest if it is one.
     func manifest(_ name: String) async throws -> [UInt8] {
         try await self.first(ImageDigest(name) == nil ? .resolve : .pull) { try await $0.manifest(name) }
@@ -39,10 +44,7 @@ final class RegistryClient: Sendable {
     ) async throws {
         try await self.first(.pull) { connection in
             let download = BlobDownload(connection, digest, size: size, path: path, clock: self.clock, onWrite: onWrite)
-            let found = try await download.run()
-            guard found == digest else {
-                throw RuntimeError(.corrupt, "digest mismatch: content \(digest) has the digest \(found)")
-            }
+            try digest.verify(try await download.run())
         }
     }
 

@@ -5,7 +5,7 @@ internal import Synchronization
 internal import Transport
 
 /// Fetches from one repository at one host (OCI distribution specification 1.1, pull).
-final class RegistryConnection: Sendable {
+final class RegistryConnection: BlobSource {
     private static let manifestTypes = [
         "application/vnd.oci.image.index.v1+json", "application/vnd.docker.distribution.manifest.list.v2+json",
         "application/vnd.oci.image.manifest.v1+json", "application/vnd.docker.distribution.manifest.v2+json",
@@ -55,9 +55,7 @@ final class RegistryConnection: Sendable {
         return bytes
     }
 
-    /// Requests a blob from `offset` on. `isPart` is false if the host sends the whole blob instead. The caller must
-    /// enforce a timeout.
-    func blob(_ digest: ImageDigest, from offset: Int64) async throws -> (body: HTTPBody, isPart: Bool) {
+    func blob(_ digest: ImageDigest, size: Int64, from offset: Int64) async throws -> (body: HTTPBody, isPart: Bool) {
         let range = offset == 0 ? nil : "bytes=\(offset)-"
         let response = try await self.get(
             "blobs/\(digest)",

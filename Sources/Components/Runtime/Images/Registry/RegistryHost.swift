@@ -23,6 +23,9 @@ struct RegistryHost: Sendable {
     /// The path of the host's `hosts.toml`, whether it exists or not; nil if there is no configuration directory.
     var settings: String?
 
+    /// True if the node shows a client certificate to this host.
+    var hasCertificate: Bool { self.tls.certificateChainPEM != nil }
+
     /// Creates the host for a registry itself, from its name.
     init?(registry: String) {
         guard let root = HTTPURL(registry: registry, path: "/v2") else { return nil }

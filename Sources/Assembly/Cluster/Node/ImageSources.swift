@@ -1,0 +1,71 @@
+internal import Core
+internal import KubernetesAPI
+internal import KubernetesClient
+internal import Logging
+internal import Runtime
+internal import Transport
+internal import Wire
+
+/// Connects a node's runtime to the cluster for image sharing: finds the other nodes, and records the pods' events.
+struct ImageSources: Sendable {
+    /// The time after which a pull goes on without the API server.
+    private static let listTimeout = Duration.seconds(2)
+
+    let recorder: EventRecorder
+    private let options: ClusterOptions
+    private let client: KubernetesClient
+
+    init(_ options: ClusterOptions, client: KubernetesClient, logger: Logger) {
+        self.options = options
+        self.client = client
+        self.recorder = EventRecorder(
+            client: client,
+            component: "martlet",
+            host: options.nodeName,
+            clock: CoalescingClock.system,
+            logger: logger
+        )
+    }
+
+    /// Returns the runtime's settings. The nodes are listed for each pull, so that an idle node does no work.
+    func peers(tls: TLSClientConfiguration) -> ImagePeers {
+        ImagePeers(mode: self.options.imageSharing, nodeName: self.options.nodeName, tls: tls) {
+            let nodes = try await withTimeLimit(Self.listTimeout) {
+                try await self.client.list(CoreV1.Node.self, ListOptions(resourceVersion: "0")).items
+            }
+            return Self.peers(among: nodes, of: self.options.nodeName)
+        } report: { message, pod in
+            let reference = CoreV1.ObjectReference {
+                ($0.apiVersion, $0.kind) = ("v1", "Pod")
+                ($0.namespace, $0.name, $0.uid) = (pod.namespace, pod.name, pod.uid)
+            }
+            self.recorder.record(reference, .normal, reason: "PulledFromNode", message: message)
+        }
+    }
+
+    /// Returns the other nodes that are Ready, control planes first. A worker cannot give itself their label.
+    static func peers(among nodes: [CoreV1.Node], of name: String) -> [ImagePeer] {
+        let peers = nodes.compactMap { node -> ImagePeer? in
+            let port = Int(node.status.daemonEndpoints.kubeletEndpoint.port)
+            // Only an IP is dialled, so that a node cannot make the others wait for a name lookup.
+            let addresses = node.status.addresses.filter { $0.type == .internalIP }.compactMap { IPAddress($0.address) }
+            guard node.metadata.name != name, (1...65_535).contains(port), let address = addresses.first,
+                node.status.conditions.contains(where: { $0.type == .ready && $0.status == .true })
+            else { return nil }
+            return ImagePeer(
+                name: node.metadata.name,
+                endpoint: .tcp(host: address.description, port: port),
+                isControlPlane: node.metadata.labels[NodeRegistration.controlPlaneLabel] != nil
+            )
+        }
+        return peers.filter(\.isControlPlane) + peers.filter { !$0.isControlPlane }
+    }
+}
+
+extension ClusterOptions {
+    /// True if the node serves images to other nodes and fetches from them. In a kubeadm cluster, a node may not list
+    /// the others, and their serving certificates cannot be verified.
+    var sharesImages: Bool {
+        self.imageSharing != .disabled && self.isMultiNode && self.externalRuntime == nil && !self.isInKubeadmCluster
+    }
+}

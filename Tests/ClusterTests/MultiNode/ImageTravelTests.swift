@@ -1,0 +1,41 @@
+import KubernetesAPI
+import Runtime
+import TestSupport
+import Testing
+import Transport
+import Wire
+
+@testable import Cluster
+
+/// Images that are fetched from other nodes.
+struct ImageTravelTests {
+    @Test func theOtherReadyNodesAreAsked() {
+        func node(_ name: String, address: String = "192.0.2.1", isReady: Bool = true) -> CoreV1.Node {
+            var node = CoreV1.Node { $0.metadata.name = name }
+            node.metadata.labels = name == "first" ? [NodeRegistration.controlPlaneLabel: ""] : [:]
+            node.status.addresses = [CoreV1.NodeAddress { ($0.type, $0.address) = (.internalIP, address) }]
+            node.status.conditions = [
+                CoreV1.NodeCondition { ($0.type, $0.status) = (.ready, isReady ? .true : .false) }
+            ]
+            node.status.daemonEndpoints.kubeletEndpoint.port = 10250
+            return node
+        }
+        let nodes = [node("own"), node("a"), node("down", isReady: false), node("b", address: "b"), node("first")]
+        let endpoint = HTTPEndpoint.tcp(host: "192.0.2.1", port: 10250)
+        let expected = ["first", "a"].map { ImagePeer(name: $0, endpoint: endpoint, isControlPlane: $0 == "first") }
+        #expect(ImageSources.peers(among: nodes, of: "own") == expected)
+    }
+
+    @Test(.isolatedMachine, .long) func anImportOnOneNodeServesAll() throws {
+        let script = ShellScript.text("MultiNode/an-import-on-one-node-serves-all")
+        let expected = [
+            "from a worker": "from node-2; its name was resolved by node-2",
+            "from a control plane": "from node-1; its name was resolved by node-1",
+            "always": "ErrImagePull",
+            "clients": "anonymous 401\nproxy 403\nkubelet 200",
+            "silent node": "from node-1; its name was resolved by node-1\nfailed to fetch an image from a node",
+            "turned off": "ErrImagePull\nkubelet 403",
+        ]
+        KubectlScript.compare(try IsolatedMachine.run(ShellScript.localCluster + script), expected)
+    }
+}
