@@ -37,6 +37,20 @@ for place in node pod; do
     time=$(in_$place node-2 ping -q -f -c 20000 $target | awk -F / '/^rtt/ { print $5 * 1000 }')
     row "$place to $place across nodes, by routes" "$rate Gbit/s, $time µs a round trip"
 done
+
+# The kubelet's time for the pull, unpacking included, beside iperf3's for as many bytes. A veth pair has no rate.
+in_node node-1 tc qdisc add dev eth0 root tbf rate 1gbit burst 1mb latency 20ms
+import_image node-1 large:1 200
+in_node node-2 iperf3 --server --one-off --daemon
+until_true eval "in_node node-2 ss -ltn | grep -q 5201"
+link=$(in_node node-1 iperf3 --client $(address_of node-2) --time 3 --json | jq .end.sum_received.bits_per_second)
+${M%martlet}mctl apply -f - >/dev/null <<< '---
+{apiVersion: v1, kind: Pod, metadata: {name: large}, spec: {nodeName: node-2, containers: [{name: c, image: "large:1"}]}}'
+pulled() { ${M%martlet}mctl get events | grep -oP 'pulled image "large:1" in \K[0-9.]+(?=s )'; }
+# Polling would take processor time from the transfer.
+sleep 10; until_true pulled
+share=$(jq -n "200e6 * 8 / $link / $(pulled) * 100 | floor")
+row "an image of 200 MB to a second node, at 1 Gbit/s" "$(pulled) s, $share % of the link's rate"
 reset
 
 up --nodes 3 --control-planes 3
