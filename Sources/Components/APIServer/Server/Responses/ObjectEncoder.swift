@@ -15,21 +15,23 @@ struct ObjectEncoder: Sendable {
     /// True if the stored bytes can be sent unchanged.
     var passesThrough: Bool { self.representation.encoding == .protobuf && self.wantsStoredVersion }
 
-    /// True if the client wants the whole object in the storage version.
+    /// True if the client wants the whole object in the storage version, and all stored objects have its layout.
     var wantsStoredVersion: Bool {
         self.representation.form == .object && !self.representation.isPodAddress
             && self.call.codec.definition.schema == self.call.definition.schema
+            && !StoredVersions.differ(for: self.call.definition.schema)
     }
 
     /// A stored object, enveloped where the encoding is protobuf.
     /// - Parameter revision: the resource version it shall bear, where that is not the stored value's own.
     func encode(_ stored: StoredValue, revision: Int64? = nil) throws -> [UInt8] {
-        if self.passesThrough, let envelope = StoredEnvelope(stored.value) {
+        if self.passesThrough, let raw = StoredEnvelope.places(in: stored.value.span)?.raw {
+            // The stored envelope may name a version that is no longer served.
             return StoredEnvelope.wrap(
-                stored.value[envelope.raw],
+                stored.value[raw],
                 appending: StoredEnvelope.resourceVersionSuffix(revision ?? stored.modRevision),
-                apiVersion: envelope.apiVersion,
-                kind: envelope.kind
+                apiVersion: self.call.definition.apiVersion,
+                kind: self.call.definition.kind
             )
         }
         if let text = self.text(of: stored, revision: revision, withTypeMeta: true) {

@@ -36,9 +36,7 @@ final class StorageCodec: Sendable {
             guard let custom = self.definition.custom else { return try Message(self.definition.schema, json: bytes) }
             return try custom.adopt(stored: bytes, apiVersion: self.definition.apiVersion)
         }
-        return try bytes[envelope.raw].withUnsafeBufferPointer {
-            try Message(self.definition.schema, protobuf: $0)
-        }
+        return try StoredVersions.decode(bytes, in: envelope, as: self.definition.schema)
     }
 
     /// The bytes to store. The resource version is not stored: it is the revision of the write.
