@@ -38,7 +38,7 @@ package struct MartletCommand: AsyncParsableCommand {
                 name: "Maintenance",
                 subcommands: [
                     UpgradeCommand.self, BackupCommand.self, RestoreCommand.self, RecoverCommand.self,
-                    CertsCommand.self, SecretsCommand.self, SnapshotCommand.self,
+                    MigrateCommand.self, CertsCommand.self, SecretsCommand.self, SnapshotCommand.self,
                 ]
             ),
             CommandGroup(

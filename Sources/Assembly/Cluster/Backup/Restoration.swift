@@ -1,19 +1,13 @@
 internal import Core
-internal import Identity
 internal import Linux
 internal import LocalVolumes
 internal import Logging
-internal import Store
 
 /// Replaces the node on this machine with a verified backup, without deleting any of that node's data.
 ///
 /// The new store and volumes are written beside the old ones first, so that a failure up to then changes nothing. After
 /// a later failure the restore can be repeated.
 struct Restoration {
-    /// The number that is added to the store's revision. It exceeds what any cluster writes between two backups, so
-    /// clients from before the restore find their revisions compacted.
-    private static let revisionBump: Int64 = 1_000_000_000
-
     let archive: BackupArchive
     /// The path of the archive's unpacked snapshot.
     let snapshot: String
@@ -33,7 +27,7 @@ struct Restoration {
             try? Files.removeTree(store.staging)
             try? volumes.discardStaged()
         }
-        try await self.console.step("revision \(self.archive.revision)") { try self.stageStore(store, as: options) }
+        try await self.console.step("revision \(self.archive.revision)") { try store.stage(self.snapshot, as: options) }
         if !self.plan.unpacked.isEmpty {
             try await self.console.step("volumes") {
                 try volumes.stage(self.plan.unpacked) { try self.archive.unpack(volumes: self.plan.unpacked, in: $0) }
@@ -55,17 +49,6 @@ struct Restoration {
             try volumes.adopt(self.plan.unpacked, movingAsideTo: aside)
             if Files.exists(aside) { self.console.line("The former data of the volumes are kept in \(aside).") }
         }
-    }
-
-    private func stageStore(_ store: StoreDirectory, as options: ClusterOptions) throws {
-        try Files.removeTree(store.staging)
-        var restore = StoreRestore(path: self.snapshot, dataDirectory: store.staging)
-        restore.revisionBump = Self.revisionBump
-        restore.identity.name = options.nodeName
-        restore.identity.peerURLs = [options.storePeerURL]
-        restore.identity.initialCluster = "\(options.nodeName)=\(options.storePeerURL)"
-        restore.identity.clusterToken = BootstrapToken().text
-        _ = try restore.run()
     }
 
     private func replace(_ store: StoreDirectory, as options: ClusterOptions, now: Instant) throws {

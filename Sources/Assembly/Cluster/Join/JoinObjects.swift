@@ -21,8 +21,17 @@ struct JoinObjects: Sendable {
             Self.keeper(of: Self.clusterRoleBindings, informers) { $0.subjects = $1.subjects },
             Self.keeper(of: Self.readers.map(\.role), informers) { $0.rules = $1.rules },
             Self.keeper(of: Self.readers.map(\.binding), informers) { $0.subjects = $1.subjects },
-            Self.keeper(of: self.configMaps(), informers) { $0.data.merge($1.data) { _, own in own } },
+            Self.keeper(of: self.configMaps(), informers) { Self.correct(&$0, to: $1) },
         ]
+    }
+
+    /// Gives a ConfigMap the wanted entries. If it is from kubeadm, what they replace is kept as `KEY.original`.
+    static func correct(_ found: inout CoreV1.ConfigMap, to wanted: CoreV1.ConfigMap) {
+        let isForeign = found.metadata.labels[Self.label.key] != Self.label.value
+        for (key, text) in wanted.data {
+            if isForeign, let former = found.data[key], former != text { found.data["\(key).original"] = former }
+            found.data[key] = text
+        }
     }
 
     private static func keeper<T: TypedMessage>(
@@ -37,6 +46,8 @@ struct JoinObjects: Sendable {
                     guard found.objectMeta.annotations[DefaultObjects.autoupdate] != "false" else { return found }
                     var right = found
                     correct(&right, wanted)
+                    // Without the label, the object is not in the cache, and each pass would request it.
+                    right.objectMeta.labels[Self.label.key] = Self.label.value
                     return right
                 }
             }

@@ -1,0 +1,178 @@
+internal import Core
+internal import Documents
+internal import KubernetesAPI
+internal import KubernetesClient
+
+/// The settings of a kubeadm or k3s cluster, translated to Martlet's flags. It does no I/O.
+///
+/// Later sources override earlier ones: the API server's certificate, the distribution's configuration, the flags of
+/// the components, and the ranges that the allocators have stored.
+struct FormerSettings {
+    private static let issuer = Setting.Component.apiServer.flag("service-account-issuer")
+    private static let nodePorts = Setting.Component.apiServer.flag("service-node-port-range")
+    private static let serviceName = "kubernetes.default.svc"
+
+    /// The flags for the new control plane.
+    private(set) var flags: [String: String] = [:]
+    /// The flags that have no counterpart, each after the name of its program. Their values may be secret.
+    private(set) var dropped: [String] = []
+    /// The address of the former API server.
+    private(set) var address: String?
+    /// The path of the EncryptionConfiguration on the former machine.
+    private(set) var encryptionPath: String?
+
+    /// - Parameters:
+    ///   - serverNames: the names and addresses in the API server's certificate.
+    ///   - ranges: `StoreSurvey.ranges`.
+    init(_ cluster: FormerCluster, of distribution: Distribution, serverNames: [String], ranges: [String: String])
+        throws
+    {
+        let domains = serverNames.filter { $0.hasPrefix(Self.serviceName + ".") }
+        self.flags["--cluster-domain"] = domains.first.map { String($0.dropFirst(Self.serviceName.count + 1)) }
+        switch distribution {
+        case .kubeadm: try self.readKubeadm(cluster)
+        case .k3s: try self.readK3s(cluster.k3sArguments)
+        }
+        let services = ["serviceips", "secondaryserviceips"].compactMap { ranges[$0]?.nonEmpty }
+        if !services.isEmpty { self.flags["--service-cidr"] = services.joined(separator: ",") }
+        if let ports = ranges["servicenodeports"]?.nonEmpty { self.flags[Self.nodePorts] = ports }
+        if self.flags[Self.nodePorts] == "30000-32767" { self.flags[Self.nodePorts] = nil }
+        let service = "\(Self.serviceName).\(self.flags["--cluster-domain"] ?? "cluster.local")"
+        self.flags[Self.issuer] = self.flags[Self.issuer] ?? "https://\(service)"
+        let audiences = Setting.Component.apiServer.flag("api-audiences")
+        if distribution == .k3s { self.flags[audiences] = self.flags[audiences] ?? "https://\(service),k3s" }
+        try self.addServerNames(serverNames.filter { $0 != service && !cluster.nodeNames.contains($0) })
+        // The cluster's own ingress controller may need the ports of the built-in one.
+        if cluster.hasIngressClass { self.flags["--ingress"] = "false" }
+    }
+
+    /// Keeps the names that the user has added to the certificate. Those of nodes must not be among them, because no
+    /// worker may have a name of the API server.
+    private mutating func addServerNames(_ names: [String]) throws {
+        let ranges = (self.flags["--service-cidr"] ?? "").split(separator: ",").compactMap { CIDR(String($0)) }
+        let usual = ["kubernetes", "kubernetes.default", Self.serviceName, "localhost", "127.0.0.1", "::1"]
+        let known = usual + ranges.compactMap { $0.address(at: 1)?.description }
+        for name in names where !known.contains(name) && name != self.address {
+            try self.set("--apiserver-cert-extra-sans", to: name)
+        }
+    }
+
+    private mutating func readKubeadm(_ cluster: FormerCluster) throws {
+        let fields = ["podSubnet": "--pod-cidr", "serviceSubnet": "--service-cidr", "dnsDomain": "--cluster-domain"]
+        for (field, flag) in fields {
+            if let value = cluster.kubeadm["networking"]?[field]?.string?.nonEmpty { try self.set(flag, to: value) }
+        }
+        for (name, section) in FormerCluster.components {
+            for argument in cluster.arguments(of: name, section: section) { try self.read(argument, of: name) }
+        }
+        // An endpoint that is only the former machine's address follows this machine's.
+        if let endpoint = cluster.kubeadm["controlPlaneEndpoint"]?.string.flatMap(ControlPlaneEndpoint.init(argument:)),
+            endpoint.host != self.address
+        {
+            self.flags["--control-plane-endpoint"] = endpoint.description
+        }
+        if cluster.networkProvider != nil { self.flags["--network-backend"] = "none" }
+        if cluster.hasKubeProxy { self.flags["--skip-phases"] = InitPhase.proxy.rawValue }
+    }
+
+    private mutating func readK3s(_ arguments: [FormerCluster.Argument]) throws {
+        let ranges = [
+            ("cluster-cidr", "--pod-cidr", "10.42.0.0/16"), ("service-cidr", "--service-cidr", "10.43.0.0/16"),
+        ]
+        for (name, flag, usual) in ranges {
+            let given = arguments.filter { $0.name == name }.map(\.value)
+            try self.set(flag, to: given.isEmpty ? usual : given.joined(separator: ","))
+        }
+        for argument in arguments {
+            switch (argument.name, argument.value) {
+            case ("flannel-backend", "none"): self.flags["--network-backend"] = "none"
+            case ("flannel-backend", "wireguard-native"): self.flags["--network-backend"] = "wireguard"
+            case ("disable-kube-proxy", "true"): self.flags["--skip-phases"] = InitPhase.proxy.rawValue
+            case ("cluster-cidr", _), ("service-cidr", _): continue
+            case ("disable", let list):
+                if list.split(separator: ",").contains("servicelb") { self.flags["--load-balancers"] = "false" }
+            case (let name, let value) where name.hasSuffix("-arg"):
+                for inner in FormerCluster.arguments(in: ["--" + value]) {
+                    try self.read(inner, of: String(name.dropLast("-arg".count)))
+                }
+            case (let name, let value):
+                if let flag = Self.k3sFlags[name] {
+                    try self.set(flag, to: value)
+                } else if !Self.k3sOwn.contains(where: name.hasPrefix) {
+                    self.drop(name, of: "k3s")
+                }
+            }
+        }
+    }
+
+    private mutating func read(_ argument: FormerCluster.Argument, of program: String) throws {
+        let (name, value) = (argument.name, argument.value)
+        switch (program, name) {
+        case ("kube-apiserver", "advertise-address"): self.address = value
+        case ("kube-apiserver", "encryption-provider-config"): self.encryptionPath = value
+        case ("kube-scheduler", "config"): try self.set("--scheduler-config", to: value)
+        case (_, "feature-gates"):
+            for gate in value.split(separator: ",").map(String.init) {
+                guard (try? FeatureGates(parsing: gate)) != nil else {
+                    self.drop("feature-gates \(gate)", of: program)
+                    continue
+                }
+                try self.set("--feature-gates", to: gate)
+            }
+        default:
+            guard !Self.isBoilerplate(argument) else { return }
+            guard let component = Setting.Component(rawValue: "--\(program)-arg") else {
+                return self.drop(name, of: program)
+            }
+            let setting: Setting?
+            do {
+                setting = try Setting.named(name, of: component, value: value)
+            } catch {
+                return self.drop(name, of: program)
+            }
+            if let setting { try self.flags.add(setting, value: value) }
+        }
+    }
+
+    private mutating func set(_ flag: String, to value: String) throws {
+        guard let setting = Setting.byFlag[flag] else { preconditionFailure("\(flag) is a setting") }
+        try self.flags.add(setting, value: value)
+    }
+
+    private mutating func drop(_ name: String, of program: String) {
+        let text = "\(program) --\(name)"
+        if !self.dropped.contains(text) { self.dropped.append(text) }
+    }
+
+    /// True for a flag with which kubeadm connects its components, which Martlet does in its own way.
+    private static func isBoilerplate(_ argument: FormerCluster.Argument) -> Bool {
+        let file = argument.value.split(separator: "/").last.map(String.init) ?? ""
+        let isUsualFile = argument.value.hasPrefix("/") && Self.kubeadmFiles.contains { file.hasPrefix($0 + ".") }
+        // The user's own settings may name such a file too, as `--oidc-ca-file` often does.
+        let isSetting = Setting.byFlag[Setting.Component.apiServer.flag(argument.name)] != nil
+        return isUsualFile && !isSetting || Self.kubeadmFlags.contains(where: argument.name.hasPrefix)
+            || argument.name == "v" || argument == .init(name: "controllers", value: "*,bootstrapsigner,tokencleaner")
+    }
+
+    private static let kubeadmFiles = [
+        "ca", "sa", "apiserver", "apiserver-kubelet-client", "front-proxy-ca", "front-proxy-client",
+        "controller-manager", "scheduler",
+    ]
+
+    /// The prefixes of the names of kubeadm's other usual flags.
+    private static let kubeadmFlags = [
+        "etcd-", "requestheader-", "bind-address", "cluster-name", "leader-elect", "kubelet-preferred-address-types",
+    ]
+
+    private static let k3sFlags = [
+        "cluster-domain": "--cluster-domain",
+        "https-listen-port": "--secure-port", "tls-san": "--apiserver-cert-extra-sans",
+        "service-node-port-range": Self.nodePorts,
+    ]
+
+    /// The prefixes of k3s' flags that only concern its own processes and files, or whose effect is in the objects.
+    private static let k3sOwn = [
+        "cluster-init", "server", "token", "agent-token", "data-dir", "write-kubeconfig", "secrets-encryption",
+        "flannel-backend", "node-name", "node-label", "node-taint", "debug",
+    ]
+}

@@ -1,0 +1,76 @@
+# shellcheck shell=bash
+cd $D || exit; mkdir -p server/tls/etcd server/cred; tls=server/tls
+for name in server-ca client-ca request-header-ca etcd/server-ca; do
+    openssl ecparam -name prime256v1 -genkey -noout -out $tls/$name.key
+    openssl req -x509 -key $tls/$name.key -subj "/CN=k3s-${name/\//-}" -days 3650 -out $tls/$name.crt
+done
+openssl req -x509 -newkey rsa:2048 -nodes -keyout admin.key -out admin.crt -subj /O=system:masters/CN=system:admin \
+    -CA $tls/client-ca.crt -CAkey $tls/client-ca.key -addext basicConstraints=CA:false \
+    -addext extendedKeyUsage=clientAuth 2>/dev/null
+# After a rotation, the file has the current key and the former one.
+openssl genrsa -traditional -out former.key 2048; { openssl genrsa -traditional 2048; cat former.key; } > $tls/service.key
+key=0123456789abcdef0123456789abcdef; iv=fedcba9876543210
+cat > server/cred/encryption-config.json <<END
+{"kind":"EncryptionConfiguration","apiVersion":"apiserver.config.k8s.io/v1","resources":[{"resources":["secrets"],
+"providers":[{"aescbc":{"keys":[{"name":"aescbckey","secret":"$(printf %s $key | base64)"}]}},{"identity":{}}]}]}
+END
+
+etcd --data-dir etcd --listen-client-urls http://127.0.0.1:31379 --advertise-client-urls http://127.0.0.1:31379 \
+    </dev/null >/dev/null 2>&1 & etcd=$!
+ask() { etcdctl --endpoints 127.0.0.1:31379 "$@"; }
+put() { ask put "/registry/$1" >/dev/null; }
+object() { echo "{\"apiVersion\":\"v1\",\"kind\":\"$1\",\"metadata\":{\"namespace\":\"$2\",\"name\":\"$3\",\"uid\":\"$3\"}$4}"; }
+hex() { printf %s "$1" | od -An -v -tx1 | tr -d ' \n'; }
+until_true ask endpoint health
+object Namespace "" default ',"status":{"phase":"Active"}' | put namespaces/default
+object ServiceAccount default robot | put serviceaccounts/default/robot
+object ConfigMap default kept | put configmaps/default/kept
+object ConfigMap kube-system kube-root-ca.crt ",\"data\":{\"ca.crt\":\"$(awk '{ printf "%s\\n", $0 }' $tls/server-ca.crt)\"}" |
+    put configmaps/kube-system/kube-root-ca.crt
+{
+    printf %s k8s:enc:aescbc:v1:aescbckey:$iv
+    object Secret default password ',"data":{"a":"c3dvcmRmaXNo"}' | openssl enc -aes-256-cbc -K "$(hex $key)" -iv "$(hex $iv)"
+} | put secrets/default/password
+printf nonsense | put configmaps/default/broken
+printf unknown | put servicecidrs/kubernetes
+ask snapshot save snapshot.db >/dev/null 2>&1; kill $etcd; wait $etcd 2>/dev/null
+python3 -m zipfile -c snapshot.zip snapshot.db
+sums() { find server snapshot.zip -type f -exec sha256sum {} +; }
+before=$(sums)
+migrate() { $M migrate $F "$@" </dev/null 2>&1; }
+
+echo "== refused"
+cp -r $tls other; cp other/request-header-ca.crt other/server-ca.crt; cp other/request-header-ca.key other/server-ca.key
+migrate snapshot.db --pki other | grep -o "is not the one in the snapshot's ConfigMap"
+cp -r $tls alone; migrate snapshot.db --pki alone | grep -o '/registry/secrets.*'
+head -c 500 snapshot.zip > cut.zip; migrate cut.zip --pki $tls | grep -o 'cannot unpack cut.zip'
+migrate snapshot.db --pki $tls --service-cidr 10.50.0.0/16 | grep -o 'leave out --service-cidr'
+echo "== dry run"
+migrate snapshot.zip --pki $tls --dry-run | grep -oE '^Found.*|/registry/servicecidrs.*kept|/registry/.*broken:|^Nothing.*'
+ls -d data state 2>/dev/null
+
+echo "== migrated"
+migrate snapshot.zip --pki $tls > output || cat output
+api() { k --kubeconfig /dev/null --server https://192.0.2.1:6443 --certificate-authority $tls/server-ca.crt "$@"; }
+admin() { api --client-certificate admin.crt --client-key admin.key "$@"; }
+admin get secret password -o jsonpath='{.data.a}' | base64 -d; echo
+admin get service kubernetes -o jsonpath='{.spec.clusterIP}{"\n"}'
+admin get configmaps -o name | grep -o kept
+etcdctl --endpoints https://127.0.0.1:2379 --cacert $tls/etcd/server-ca.crt --cert data/pki/etcd/client.crt \
+    --key data/pki/etcd/client.key get --print-value-only /martlet/unreadable/registry/configmaps/default/broken
+
+echo "== token"
+encode() { base64 -w0 | tr '+/' '-_' | tr -d =; }
+now=$(date +%s)
+token=$(printf '{"alg":"RS256"}' | encode).$(encode <<END
+{"iss":"https://kubernetes.default.svc.cluster.local","aud":["k3s"],"sub":"system:serviceaccount:default:robot",
+"iat":$now,"nbf":$now,"exp":$((now + 3600)),
+"kubernetes.io":{"namespace":"default","serviceaccount":{"name":"robot","uid":"robot"}}}
+END
+)
+token=$token.$(printf %s "$token" | openssl dgst -sha256 -sign former.key | encode)
+api --token "$token" auth whoami -o jsonpath='{.status.userInfo.username}{"\n"}'
+
+echo "== again"
+migrate snapshot.zip --pki $tls | grep -o 'never replaces'
+[ "$(sums)" = "$before" ] && echo unchanged
