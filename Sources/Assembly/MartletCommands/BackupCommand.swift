@@ -28,6 +28,6 @@ struct BackupCommand: AsyncParsableCommand {
             keyFile: self.keyFile,
             logger: self.logging.logger()
         )
-        .run(self.node.nodeOptions())
+        .run(self.node.options())
     }
 }

@@ -3,12 +3,12 @@ internal import Cluster
 internal import Glibc
 internal import Linux
 
-/// `martlet node`: injects failures into the nodes of `martlet up --nodes`.
+/// `martlet node`: lists and adds the nodes of `martlet up --nodes`, and injects failures into them.
 struct NodeCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "node",
-        abstract: "Stop, pause, disconnect, start and enter the nodes of `martlet up --nodes`.",
-        subcommands: [Stop.self, Pause.self, Disconnect.self, Start.self, Exec.self]
+        abstract: "List, add, stop, pause, disconnect, start and enter the nodes of `martlet up --nodes`.",
+        subcommands: [List.self, Add.self, Stop.self, Pause.self, Disconnect.self, Start.self, Exec.self, Keep.self]
     )
 
     struct Choice: ParsableArguments {
@@ -16,7 +16,50 @@ struct NodeCommand: AsyncParsableCommand {
         @OptionGroup var installed: InstalledNode
 
         func find() throws -> (node: LocalNode, cluster: LocalCluster) {
-            try LocalCluster.find(self.name, in: self.installed.options())
+            let cluster = try LocalCluster(installed: self.installed.options())
+            return (try cluster.node(named: self.name), cluster)
+        }
+    }
+
+    struct List: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(abstract: "List the nodes, also those that are off.")
+
+        @OptionGroup var installed: InstalledNode
+        @OptionGroup var logging: LoggingFlags
+
+        func run() async throws {
+            let rows = try await LocalCluster(installed: self.installed.options()).rows(logger: self.logging.logger())
+            Console().line(TextColumns(rows: rows, gap: 3).lines.joined(separator: "\n"))
+        }
+    }
+
+    struct Add: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(abstract: "Add a worker, and wait until it is ready.")
+
+        @OptionGroup var installed: InstalledNode
+
+        func run() async throws {
+            try await LocalCluster(installed: self.installed.options()).addNode(console: Console())
+        }
+    }
+
+    /// The host's process, which the other commands start in the background.
+    struct Keep: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "Keep the nodes' published ports and firewall rules.",
+            shouldDisplay: false
+        )
+
+        @OptionGroup var installed: InstalledNode
+        @Option(help: .hidden) var readyDescriptor: Int32
+        @Option(help: .hidden) var lockDescriptor: Int32?
+
+        func run() async throws {
+            try await LocalClusterKeeper.run(
+                LocalCluster(installed: self.installed.options()),
+                readyDescriptor: self.readyDescriptor,
+                lockDescriptor: self.lockDescriptor
+            )
         }
     }
 
@@ -53,7 +96,7 @@ struct NodeCommand: AsyncParsableCommand {
 
         func run() async throws {
             let (node, cluster) = try self.choice.find()
-            try await cluster.start(node)
+            try await cluster.start(node, console: Console())
         }
     }
 

@@ -16,6 +16,9 @@ struct RestoreCommand: AsyncParsableCommand {
             gates, ingress and load balancer settings, and the API server's settings are those of the backup. \
             --control-plane-endpoint and --control-plane-vip replace the backup's load balancer and virtual IP; this \
             node's IP as the endpoint does away with both.
+
+            In a cluster of `martlet up --nodes`, all nodes are stopped, the control plane that made the backup is \
+            restored, and the others join it again. After a reset, first make that cluster anew.
             """
     )
 

@@ -17,6 +17,7 @@ struct UpCommand: ParsableCommand {
               martlet up --detach                            Start the cluster in the background.
               martlet up --detach --kubelet-arg max-pods=200 Start it with room for more pods.
               martlet up --nodes 3                           Start three nodes on this machine.
+              martlet up --nodes 3 --publish 8080:80         Have their ingress at this machine's port 8080.
             """
     )
 

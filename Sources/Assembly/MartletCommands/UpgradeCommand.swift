@@ -7,7 +7,10 @@ struct UpgradeCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "upgrade",
         abstract: "Move this running node to another version of Martlet; its containers go on.",
-        discussion: "Upgrade the control planes first, one at a time, and then the workers. No node needs draining.",
+        discussion: """
+            Upgrade the control planes first, one at a time, and then the workers. No node needs draining. In a \
+            cluster of `martlet up --nodes`, one command upgrades all nodes in that order.
+            """,
         subcommands: [Plan.self, Apply.self]
     )
 
@@ -16,9 +19,15 @@ struct UpgradeCommand: AsyncParsableCommand {
         @OptionGroup var node: InstalledNode
         @OptionGroup var logging: LoggingFlags
 
+        /// Returns the upgrade of all nodes in a cluster of `martlet up --nodes`; nil for any other.
+        func local() async throws -> LocalUpgrade? {
+            guard let cluster = LocalCluster(try self.node.options()) else { return nil }
+            return try await LocalUpgrade(cluster, to: self.program)
+        }
+
         /// Prints the plan. Throws if the version skew policy or the quorum forbids the upgrade.
         func checked(_ console: Console) async throws -> NodeUpgrade {
-            let upgrade = try NodeUpgrade(self.node.nodeOptions(), to: self.program, logger: self.logging.logger())
+            let upgrade = try NodeUpgrade(self.node.options(), to: self.program, logger: self.logging.logger())
             let (rows, objections) = try await upgrade.plan()
             for line in TextColumns(rows: rows, gap: 3).lines { console.line(line) }
             guard objections.isEmpty else {
@@ -35,6 +44,7 @@ struct UpgradeCommand: AsyncParsableCommand {
         @OptionGroup var target: Target
 
         func run() async throws {
+            if let local = try await self.target.local() { return try await local.plan(console: Console()) }
             let upgrade = try await self.target.checked(Console())
             guard try await !upgrade.keepsVersion() else {
                 let effect = "`martlet upgrade apply` would only restart it with \(upgrade.program)"
@@ -59,9 +69,16 @@ struct UpgradeCommand: AsyncParsableCommand {
                 throw BootstrapError(.badOption, "--timeout \(self.timeout) is no duration such as 60s")
             }
             let console = Console()
-            let upgrade = try await self.target.checked(console)
-            try await upgrade.apply(timeout: .nanoseconds(nanoseconds), console: console)
-            console.line("Upgraded. After a reboot, \(upgrade.program) is the program to run `martlet up` with.")
+            let program: String
+            if let local = try await self.target.local() {
+                try await local.apply(timeout: self.timeout, console: console)
+                program = local.program
+            } else {
+                let upgrade = try await self.target.checked(console)
+                try await upgrade.apply(timeout: .nanoseconds(nanoseconds), console: console)
+                program = upgrade.program
+            }
+            console.line("Upgraded. After a reboot, \(program) is the program to run `martlet up` with.")
         }
     }
 }

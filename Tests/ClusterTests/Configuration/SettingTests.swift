@@ -169,6 +169,7 @@ struct SettingTests {
         ("--kube-apiserver-arg authorization-mode=RBAC", "must include Node and RBAC"),
         ("--kube-apiserver-arg max-requests-inflight=\(Int.max)", "is too large"),
         ("--pod-cidr 10.96.0.0/16", "overlaps --service-cidr"), ("--nodes-cidr 10.1.0.0/24", "needs --nodes"),
+        ("--publish 80", "needs --nodes"), ("--nodes 2 --publish-address localhost", "is no IP address"),
         ("--kubelet-arg cpu-manager-policy=static", "needs reserved CPUs"),
         ("--kubelet-arg system-reserved=memory=1Pi", "take 1Pi of memory"),
         ("--audit-log-path /etc/passwd/audit.log", "no file can be written there"),

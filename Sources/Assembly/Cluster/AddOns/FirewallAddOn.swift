@@ -37,21 +37,10 @@ struct FirewallAddOn: AddOn {
     }
 
     func removeFromHost(_ options: ClusterOptions) async throws {
-        var keeper = try Self.silentKeeper(options)
+        let logger = Logger(label: "firewall") { _ in SwiftLogNoOpLogHandler() }
+        var keeper = try FirewallKeeper(cluster: options.tableName, families: [.ipv4, .ipv6], logger: logger)
         try await keeper.keep(nil)
         try await FirewalldPolicy(options: options).remove(from: keeper.survey())
-    }
-
-    /// Lets the traffic of local nodes through, once: their machine has no process that could keep the rules.
-    func admitLocalNodes(_ options: ClusterOptions, bridge: String, networks: [CIDR]) async throws {
-        var keeper = try Self.silentKeeper(options)
-        let traffic = self.isEnabled ? FirewallTraffic(bridge: bridge, podRanges: networks) : nil
-        try await keeper.keep(traffic)
-    }
-
-    private static func silentKeeper(_ options: ClusterOptions) throws -> FirewallKeeper {
-        let logger = Logger(label: "firewall") { _ in SwiftLogNoOpLogHandler() }
-        return try FirewallKeeper(cluster: options.tableName, families: [.ipv4, .ipv6], logger: logger)
     }
 
     private static func run(on node: NodeComponents) async throws {

@@ -26,6 +26,7 @@ package struct ManualBackup {
     /// Writes the archive, and prints what it contains and what it lacks.
     /// - Throws: `BootstrapError` if the control plane is not running, or if the path holds something else.
     package func run(_ options: ClusterOptions) async throws {
+        if let cluster = LocalCluster(options) { return try await self.run(on: cluster.servingControlPlane()) }
         try options.role.checkIsControlPlane()
         let store = try StoreMembership(options, logger: self.logger)
         guard ProcessLock.holder(path: ClusterLayout(options).pidFile) != nil else {
@@ -67,6 +68,13 @@ package struct ManualBackup {
         if !self.volumes, VolumeDirectory(root: ClusterLayout(options).volumes).holdsData {
             console.line("The data of this node's volumes are not in it: --volumes includes them.")
         }
+    }
+
+    /// Runs the command in the network of a local node, where its store listens, but with the host's files.
+    private func run(on node: LocalNode) async throws {
+        let flags = (self.volumes ? ["--volumes"] : []) + (self.keyFile.map { ["--key-file=\($0)"] } ?? [])
+        let arguments = ["backup", "--data-dir", node.options.dataDirectory] + flags + ["--", self.path]
+        Console().line(String(try await node.martlet(arguments, onlyNetwork: true).dropLast()))
     }
 
     /// Warnings about the local volumes of other nodes.

@@ -30,6 +30,15 @@ package struct NodeRestore {
         var configuration = configuration
         let own = try Self.ownOptions(&configuration)
         let (console, logger) = (Console(), self.logger)
+        if let cluster = (try? InstalledNode.options(in: own.dataDirectory)).flatMap(LocalCluster.init) {
+            return try await LocalRestore(
+                cluster: cluster,
+                path: self.path,
+                keyFile: self.keyFile,
+                volumes: self.volumes,
+                confirmation: self.confirmation
+            ).run(configuration, console: console)
+        }
         let installed = try await self.installedNode(own)
         let snapshot = "\(ClusterLayout(own).store).db"
         defer { try? Files.remove(snapshot) }
@@ -74,7 +83,7 @@ package struct NodeRestore {
     /// Returns this machine's options, before those of the backup are merged in.
     private static func ownOptions(_ configuration: inout ClusterConfiguration) throws -> ClusterOptions {
         configuration.forgetLostAddress()
-        // This role allows all settings, and the backup supplies the real one. A cluster of --nodes is refused later.
+        // This role allows all settings, and the backup supplies the real one. A cluster of --nodes has no role.
         configuration.flags["--role"] = configuration.flags["--nodes"] == nil ? NodeRole.controlPlane.rawValue : nil
         let own = try configuration.options()
         guard let external = own.externalStore else { return own }
@@ -92,10 +101,6 @@ package struct NodeRestore {
     private func installedNode(_ own: ClusterOptions) async throws -> ClusterOptions? {
         let layout = ClusterLayout(own)
         let installed = try? InstalledNode.options(in: own.dataDirectory)
-        guard installed?.localNodes == nil else {
-            let remedy = "restore one of its control planes with `martlet node exec`, or choose another --data-dir"
-            throw BootstrapError(.badOption, "\(own.dataDirectory) holds a cluster of --nodes: \(remedy)")
-        }
         // A marker that is lost or cannot be read any more must not keep the node from being stopped.
         if Files.exists(layout.pki) || layout.hasStore { return installed ?? own }
         if let installed, ProcessLock.holder(path: ClusterLayout(installed).pidFile) != nil { return installed }
@@ -133,10 +138,12 @@ package struct NodeRestore {
     }
 
     /// Says how the backup's cluster differs from that of the control plane on this machine.
-    private static func differences(
+    /// - Parameter rejoinsNodes: true if the restore itself joins the other nodes again.
+    static func differences(
         of archive: BackupArchive,
         _ restored: ClusterOptions,
-        from installed: ClusterOptions
+        from installed: ClusterOptions,
+        rejoinsNodes: Bool = false
     ) -> [String] {
         let pki = ClusterLayout(installed).pki
         guard let keys = try? SharedKeys(directory: pki) else { return [] }
@@ -148,9 +155,10 @@ package struct NodeRestore {
             "The flag \($0) changes from \(before[$0] ?? "its default") to \(after[$0] ?? "its default")."
         }
         if keys.files["ca.key"] != archive.keys.files["ca.key"] {
+            let others = ", and every other node must be stopped and joined again with --trust-new-ca"
             lines.append(
-                "Warning: the backup has an older CA than the cluster. All kubeconfigs must be made anew, and every "
-                    + "other node must be stopped and joined again with --trust-new-ca."
+                "Warning: the backup has an older CA than the cluster. All kubeconfigs must be made anew"
+                    + "\(rejoinsNodes ? "" : others)."
             )
         }
         return lines

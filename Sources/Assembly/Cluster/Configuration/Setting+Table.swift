@@ -88,6 +88,8 @@ extension Setting {
                 ("localNodes.count", "nodes", .number),
                 ("localNodes.controlPlanes", "control-planes", .number),
                 ("localNodes.cidrs", "nodes-cidr", .list),
+                ("localNodes.publish", "publish", .set),
+                ("localNodes.publishAddress", "publish-address", .text),
             ]
         )
         + Self.section(.cluster, [("featureGates", "feature-gates", .features), ("skipPhases", "skip-phases", .list)])

@@ -100,7 +100,7 @@ extension OwnedDirectory {
             names: [
                 "pki", "store", "images", "kubelet", "manifests", "cni", "logs", "audit", "shim", "node-flags",
                 "api-servers", "pod-cidrs", "store-members", "before-upgrade", "nodes", "volumes", "crashes",
-                "user-kubeconfigs", "journal-unit", "proxy", "last-backup", "host-paths",
+                "user-kubeconfigs", "journal-unit", "proxy", "last-backup", "host-paths", "host-names",
                 // The runtime's records, with what containers have written.
                 "sandboxes", "containers",
             ],
@@ -120,7 +120,7 @@ extension OwnedDirectory {
             names: [
                 "martlet.pid", "martlet.log", "ready", "kernel-settings", "cni", "sample-image", "ingress",
                 "runtime.sock", "runtime.lock", "sandboxes", "containers", "netns", "s", "oci", "nodes", "log-level",
-                "health",
+                "health", "published-ports",
             ],
             signs: ["martlet.pid", "runtime.lock"],
             prepared: []

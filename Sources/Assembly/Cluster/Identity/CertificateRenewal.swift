@@ -43,7 +43,9 @@ struct CertificateRenewal {
         self.notices = notices
     }
 
-    private var files: [FileVersion?] { self.identity.paths.map(FileVersion.init(of:)) }
+    private var files: [FileVersion?] {
+        (self.identity.paths + [self.identity.options.hostNames?.path].compactMap(\.self)).map(FileVersion.init(of:))
+    }
 
     /// False if the last verification is recent, found all well, and no file has changed since.
     private func needsVerification(of files: [FileVersion?], now: Instant) -> Bool {

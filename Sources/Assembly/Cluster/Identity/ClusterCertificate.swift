@@ -64,7 +64,8 @@ package enum ClusterCertificate: Int, Sendable, CaseIterable {
         profile.dnsNames = [options.nodeName, "localhost"]
         profile.ipAddresses = ["127.0.0.1"] + options.nodeAddresses.map(\.description)
         if self == .apiServer {
-            for host in options.sharedServerNames where !(profile.dnsNames + profile.ipAddresses).contains(host) {
+            let hosts = options.sharedServerNames + (options.hostNames?.lines ?? [])
+            for host in hosts where !(profile.dnsNames + profile.ipAddresses).contains(host) {
                 if IPAddress(host) == nil { profile.dnsNames.append(host) } else { profile.ipAddresses.append(host) }
             }
         }

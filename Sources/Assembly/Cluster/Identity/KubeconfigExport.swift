@@ -41,8 +41,9 @@ package struct KubeconfigExport {
         guard var cluster = admin.clusters[AdministratorFile.clusterName],
             var credentials = admin.users[AdministratorFile.userName]
         else { throw BootstrapError(.file, "\(options.kubeconfigPath) lacks this cluster: `martlet up` restores it") }
-        // With local nodes, the kubeconfig already has the address that other clients use.
-        let endpoint = self.server ?? (options.localNodes == nil ? options.endpoint ?? options.ownEndpoint : nil)
+        // If local nodes have not published the API, the kubeconfig keeps the address at which their host reaches it.
+        let own = options.localNodes == nil ? options.endpoint ?? options.ownEndpoint : nil
+        let endpoint = self.server ?? own ?? LocalCluster(options)?.publishedEndpoint
         cluster.server = endpoint?.url ?? cluster.server
         // The server's certificate has this name, whatever address or tunnel leads to it.
         if self.server != nil { cluster.tlsServerName = "kubernetes" }

@@ -3,7 +3,6 @@ internal import Core
 internal import Glibc
 internal import Identity
 internal import Linux
-internal import Proxy
 internal import Runtime
 
 /// A cluster of several `LocalNode`s on this machine (`martlet up --nodes`), set up by `init` and `join`.
@@ -20,6 +19,15 @@ package struct LocalCluster: Sendable {
                 """
         )
         var nodesCIDR: String?
+        @Option(
+            help: """
+                With --nodes: TCP ports of the nodes to publish on this machine beside those of the API and ingress, \
+                each as [[ADDRESS:]HOST_PORT:]NODE_PORT. One that leads to the API or to ingress moves that port.
+                """
+        )
+        var publish: String?
+        @Option(help: "With --nodes: this machine's address for published ports, such as 127.0.0.1; by default all.")
+        var publishAddress: String?
 
         /// Creates the flags for the argument parser to fill in.
         package init() {}
@@ -29,11 +37,12 @@ package struct LocalCluster: Sendable {
         /// - Parameter families: the cluster's IP families.
         func shape(families: [IPFamily]) throws -> Shape? {
             guard let count = self.nodes else {
-                if self.controlPlanes == 1, self.nodesCIDR == nil { return nil }
-                throw BootstrapError(
-                    .badOption,
-                    "\(self.nodesCIDR == nil ? "--control-planes" : "--nodes-cidr") needs --nodes"
-                )
+                let given = [
+                    ("--control-planes", self.controlPlanes != 1), ("--nodes-cidr", self.nodesCIDR != nil),
+                    ("--publish", self.publish != nil), ("--publish-address", self.publishAddress != nil),
+                ]
+                guard let flag = given.first(where: \.1)?.0 else { return nil }
+                throw BootstrapError(.badOption, "\(flag) needs --nodes")
             }
             guard (1...200).contains(count), (1...count).contains(self.controlPlanes) else {
                 throw BootstrapError(.badOption, "--nodes is from 1 to 200, and --control-planes from 1 to --nodes")
@@ -46,19 +55,24 @@ package struct LocalCluster: Sendable {
             let networks = families.compactMap { family in
                 given.first { $0.family == family } ?? CIDR(family == .ipv4 ? "172.30.0.0/24" : "fd00:172:30::/64")
             }
-            return Shape(count: count, controlPlanes: self.controlPlanes, networks: networks)
+            let publication = try PortPublication(ports: self.publish, address: self.publishAddress)
+            return Shape(count: count, controlPlanes: self.controlPlanes, networks: networks, publication: publication)
         }
     }
 
-    /// The number of nodes, and their networks, the primary IP family's first.
+    /// The number of nodes, their networks, the primary IP family's first, and their ports on the host.
     struct Shape: Hashable, Sendable {
-        static let flagNames = ["--nodes", "--control-planes", "--nodes-cidr"]
+        static let flagNames = ["--nodes", "--control-planes", "--nodes-cidr"] + PortPublication.flagNames
 
         var count: Int
         var controlPlanes: Int
         var networks: [CIDR]
+        var publication: PortPublication
 
-        var flags: [String: String] {
+        var flags: [String: String] { self.nodeFlags.merging(self.publication.flags) { $1 } }
+
+        /// The flags that the nodes are made by.
+        var nodeFlags: [String: String] {
             [
                 "--nodes": "\(self.count)", "--control-planes": "\(self.controlPlanes)",
                 "--nodes-cidr": FamilyList.text(self.networks),
@@ -72,35 +86,60 @@ package struct LocalCluster: Sendable {
         func address(_ index: Int) -> String { self.addresses(index).first?.description ?? "" }
     }
 
-    private let options: ClusterOptions
-    private let shape: Shape
+    let options: ClusterOptions
+    let shape: Shape
 
     /// Returns nil if the options describe a single node instead of a cluster of local nodes.
-    init?(_ options: ClusterOptions) {
+    package init?(_ options: ClusterOptions) {
         guard let shape = options.localNodes else { return nil }
         self.options = options
         self.shape = shape
     }
 
-    /// All nodes, with the control planes first.
-    var nodes: [LocalNode] { (1...self.shape.count).map(self.node) }
-
-    /// Looks up a node by its name. Throws `BootstrapError` if there is none, or if the cluster has no local nodes.
-    package static func find(_ name: String, in options: ClusterOptions) throws -> (
-        node: LocalNode, cluster: LocalCluster
-    ) {
+    /// Throws `BootstrapError` if the options describe a single node.
+    package init(installed options: ClusterOptions) throws {
         guard let cluster = LocalCluster(options) else {
             throw BootstrapError(.badOption, "this cluster was not made by `martlet up --nodes`")
         }
-        guard let node = cluster.nodes.first(where: { $0.name == name }) else {
-            let names = cluster.nodes.map(\.name)
-            throw BootstrapError(.badOption, "there is no node \(name), only \(OwnedDirectory.list(names))")
-        }
-        return (node, cluster)
+        self = cluster
     }
 
-    private var bridge: String { "mnodes" + self.options.suffix }
-    private var virtualIP: String? { self.shape.controlPlanes > 1 ? self.shape.address(2) : nil }
+    /// All nodes, with the control planes first.
+    var nodes: [LocalNode] { (1...self.shape.count).map(self.node) }
+
+    /// Looks up a node by its name. Throws `BootstrapError` if there is none.
+    package func node(named name: String) throws -> LocalNode {
+        guard let node = self.nodes.first(where: { $0.name == name }) else {
+            let names = self.nodes.map(\.name)
+            throw BootstrapError(.badOption, "there is no node \(name), only \(OwnedDirectory.list(names))")
+        }
+        return node
+    }
+
+    /// Returns the first control plane that runs. Throws if none does.
+    func servingControlPlane() throws -> LocalNode {
+        let links = try? HostLinks()
+        guard let node = self.nodes.first(where: { $0.isControlPlane && $0.isServing(links) }) else {
+            throw BootstrapError(.notReady, "no control plane is running: `martlet up` starts the cluster")
+        }
+        return node
+    }
+
+    var bridge: String { "mnodes" + self.options.suffix }
+    var virtualIP: String? { self.shape.controlPlanes > 1 ? self.shape.address(2) : nil }
+
+    /// The path of the backup whose `LocalRestore` has not ended.
+    var restoreMark: SavedLines { SavedLines(path: "\(self.options.dataDirectory)/nodes.restoring") }
+
+    /// The address at which other machines reach the API; nil if it is not published.
+    var publishedEndpoint: ControlPlaneEndpoint? {
+        let ports = PublicationRecord.read(ClusterLayout(self.options))?.open ?? []
+        guard let api = ports.first(where: { $0.nodePort == self.options.securePort }) else { return nil }
+        let named = api.address.flatMap { IPAddress($0) }
+        let isAny = named.map { $0.specialRange == .unspecified } ?? true
+        let host = isAny ? NodeAddress.detect(named?.family ?? self.options.podRange.family) : named
+        return host.map { ControlPlaneEndpoint(host: $0.description, port: api.port) }
+    }
 
     private func node(_ number: Int) -> LocalNode {
         var options = self.options
@@ -124,19 +163,13 @@ package struct LocalCluster: Sendable {
     /// Starts the nodes that are off, and sets up those that are new.
     /// - Parameter configuration: the settings that the options were made from.
     func start(_ configuration: ClusterConfiguration, console: Console, withSample: Bool) async throws {
-        try self.checkFitsWhatIsThere(changed: configuration.changed)
-        try await Preflight(options: self.options).checkAndClaim()
-        try configuration.save()
+        try await self.claim(configuration)
         console.line("Starting a cluster of \(self.shape.count) nodes in \(FamilyList.text(self.shape.networks))")
-        let layout = ClusterLayout(self.options)
-        for path in [layout.manifests, layout.images] where (try? Files.names(in: path))?.isEmpty == false {
-            console.line("\(path) is not read: each node has its own, as in \(self.node(1).options.dataDirectory)")
-        }
-        try await console.step("network") { try await self.makeNetwork() }
+        try await console.step("network") { try await self.makeNetwork(console: console) }
         let (first, fresh) = (self.node(1), self.nodes.filter { !$0.isSetUp })
         // The nodes start concurrently, because a control plane is not ready until a quorum is running.
         try await Self.each(self.nodes) { node in
-            try await node.powerOn()
+            try await self.powerOn(node)
             if node.isSetUp { try await console.step(node.name) { try await Self.run(node) } }
         }
         if !first.isSetUp {
@@ -144,9 +177,8 @@ package struct LocalCluster: Sendable {
             flags["--control-plane-vip"] = self.virtualIP
             _ = try await console.step(first.name) { try await first.martlet(["init"] + SavedFlags.arguments(flags)) }
         }
-        try await self.join(fresh.filter { $0.name != first.name }, console: console)
-        try self.writeKubeconfig()
-        console.line("Ready after \(console.elapsed): \(UserKubeconfig.offer(self.options))")
+        try await self.join(fresh.filter { $0.name != first.name }, through: first, console: console)
+        try self.announce(on: console)
         guard withSample else { return }
         for node in self.nodes {
             let store = try ImageStore(directory: ClusterLayout(node.options).images)
@@ -157,10 +189,60 @@ package struct LocalCluster: Sendable {
     }
 
     /// Starts one node again.
-    package func start(_ node: LocalNode) async throws {
-        try await self.makeNetwork()
-        try await node.powerOn()
+    package func start(_ node: LocalNode, console: Console) async throws {
+        try self.checkIsNotBeingRestored()
+        try await self.makeNetwork(console: console)
+        try await self.powerOn(node)
         try await Self.run(node)
+    }
+
+    /// Adds a worker, or finishes one whose addition was interrupted. The other nodes stay as they are.
+    package func addNode(console: Console) async throws {
+        let sponsor = try self.servingControlPlane()
+        let last = self.node(self.shape.count)
+        let count = self.shape.count + (last.isSetUp || last.isControlPlane ? 1 : 0)
+        let arguments = ["--data-dir", self.options.dataDirectory, "--nodes", "\(count)"]
+        let configuration = try ClusterConfiguration(arguments: arguments)
+        let grown = try LocalCluster(installed: configuration.options())
+        let node = grown.node(count)
+        try await grown.claim(configuration)
+        try await console.step("network") { try await grown.makeNetwork(console: console) }
+        try await grown.powerOn(node)
+        try await grown.join([node], through: sponsor, console: console)
+        console.line("Added \(node.name) (\(FamilyList.text(node.options.nodeAddresses))).")
+    }
+
+    /// Checks the settings and the host, and saves the settings.
+    private func claim(_ configuration: ClusterConfiguration) async throws {
+        try self.checkIsNotBeingRestored()
+        try self.checkFitsWhatIsThere(changed: configuration.changed)
+        try await Preflight(options: self.options).checkAndClaim()
+        try configuration.save()
+    }
+
+    /// Throws if a restore was interrupted, since the control planes may then have the stores of two clusters.
+    func checkIsNotBeingRestored() throws {
+        guard let path = self.restoreMark.lines.first else { return }
+        throw BootstrapError(.notReady, "the restore of \(path) has not ended: run `martlet restore` again")
+    }
+
+    /// Powers a node's machine on, with the host's manifests and image archives.
+    func powerOn(_ node: LocalNode) async throws {
+        let files = HostFiles(layout: ClusterLayout(self.options))
+        if node.isControlPlane { try files.linkManifests(into: ClusterLayout(node.options)) }
+        try files.linkImages(into: ClusterLayout(node.options))
+        try await node.powerOn()
+    }
+
+    /// Writes the kubeconfig, and says how to reach the cluster.
+    func announce(on console: Console) throws {
+        try self.writeKubeconfig()
+        if let record = PublicationRecord.read(ClusterLayout(self.options)) {
+            let ports = record.open.map { "\($0.place) → \($0.nodePort)" }
+            if !ports.isEmpty { console.line("Published on this machine: \(ports.joined(separator: ", "))") }
+            for line in record.findings.flatMap(\.lines) { console.line(line) }
+        }
+        console.line("Ready after \(console.elapsed): \(UserKubeconfig.offer(self.options))")
     }
 
     /// Stops the pods of all running nodes, with their stop signals and grace periods.
@@ -194,12 +276,12 @@ package struct LocalCluster: Sendable {
             )
         }
         shape.count = max(shape.count, self.shape.count)
-        guard shape == self.shape else {
-            let flags = SavedFlags.arguments(shape.flags).joined(separator: " ")
+        guard shape.nodeFlags == self.shape.nodeFlags else {
+            let flags = SavedFlags.arguments(shape.nodeFlags).joined(separator: " ")
             throw BootstrapError(.badOption, "the cluster has \(flags), and only workers can be added to it")
         }
         // Nodes that exist start with the flags that they were set up with.
-        let asked = flags.subtracting(["--nodes"])
+        let asked = flags.subtracting(["--nodes"] + PortPublication.flagNames)
         let changed = RunningCluster.differences(asked: self.options.flags, running: before.flags, among: asked)
         guard changed.isEmpty else {
             let remedy = "`martlet reset` deletes it for good, to make another"
@@ -207,29 +289,33 @@ package struct LocalCluster: Sendable {
         }
     }
 
-    private func join(_ nodes: [LocalNode], console: Console) async throws {
+    /// Joins nodes to the cluster of a control plane. Those that have been set up before join anew, as after a restore.
+    func join(_ nodes: [LocalNode], through sponsor: LocalNode, console: Console) async throws {
         guard !nodes.isEmpty else { return }
-        let first = self.node(1)
-        let asked =
-            nodes.contains(where: \.isControlPlane)
-            ? ["certs", "upload", "--data-dir", first.options.dataDirectory]
-            : ["token", "create", "--print-join-command", "--ttl", "1h", "--kubeconfig", first.options.kubeconfigPath]
-        let line = try await first.martlet(asked).split(whereSeparator: \.isWhitespace).dropFirst().map(String.init)
+        let token =
+            ["token", "create", "--print-join-command", "--ttl", "1h"]
+            + ["--kubeconfig", sponsor.options.kubeconfigPath]
+        let upload = ["certs", "upload", "--data-dir", sponsor.options.dataDirectory]
+        let line = try await Self.joinCommand(nodes.contains(where: \.isControlPlane) ? upload : token, on: sponsor)
         try await Self.each(nodes) { node in
-            // The node gets its other flags from the cluster when it joins.
-            let scopes: [Setting.Scope] = node.isControlPlane ? [.node, .controlPlane] : [.node]
-            let flags = node.options.flags.filter {
-                scopes.contains(Setting.scope(of: $0.key)) && !ClusterOptions.recordedFlags.contains($0.key)
+            var command = node.isControlPlane ? line : Array(line.prefix { $0 != "--control-plane" })
+            if node.isSetUp {
+                // Only a token for its name lets a worker take the place of a Node that exists.
+                let named = token + ["--node-name", node.name]
+                if !node.isControlPlane { command = try await Self.joinCommand(named, on: sponsor) }
+                command.append("--trust-new-ca")
             }
-            let command = node.isControlPlane ? line : Array(line.prefix { $0 != "--control-plane" })
-            _ = try await console.step(node.name) {
-                try await node.martlet(command + SavedFlags.arguments(flags))
-            }
+            _ = try await console.step(node.name) { try await node.martlet(command + node.ownArguments) }
         }
     }
 
-    /// Creates the bridge with the host's address, and the NAT rules for the nodes' outgoing traffic.
-    private func makeNetwork() async throws {
+    /// Runs a command that prints a line of `martlet join`, and returns that line's arguments.
+    private static func joinCommand(_ arguments: [String], on node: LocalNode) async throws -> [String] {
+        try await node.martlet(arguments).split(whereSeparator: \.isWhitespace).dropFirst().map(String.init)
+    }
+
+    /// Creates the bridge with the host's address, and starts the process that keeps the host's rules and ports.
+    func makeNetwork(console: Console) async throws {
         for (name, link) in try HostLinks().links where name != self.bridge {
             for network in self.shape.networks where link.networks.contains(where: { network.contains($0.address) }) {
                 throw BootstrapError(.badOption, "the link \(name) is in \(network): choose another with --nodes-cidr")
@@ -252,29 +338,7 @@ package struct LocalCluster: Sendable {
             "address replace \(own)/\(network.prefixLength) dev \(self.bridge)\n"
         }
         try await ip.run(["-batch", "-"], input: addresses.joined() + "link set \(self.bridge) up\n")
-        try await NftClient().apply(self.rules)
-        try await self.options.addOns.firewall.admitLocalNodes(
-            self.options,
-            bridge: self.bridge,
-            networks: self.shape.networks
-        )
-    }
-
-    private var rules: String {
-        let rules = self.shape.networks.map { network in
-            "\(network.family == .ipv4 ? "ip" : "ip6") saddr \(network) oifname != \"\(self.bridge)\" masquerade"
-        }
-        return """
-            table inet \(self.options.tableName)
-            flush table inet \(self.options.tableName)
-            table inet \(self.options.tableName) {
-                chain nodes {
-                    type nat hook postrouting priority srcnat
-                    \(rules.joined(separator: "; "))
-                }
-            }
-
-            """
+        try await LocalClusterKeeper.start(for: self, console: console)
     }
 
     /// Writes a copy of the first control plane's kubeconfig, with the address at which the host reaches the API.

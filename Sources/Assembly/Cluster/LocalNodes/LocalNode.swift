@@ -7,6 +7,11 @@ internal import Linux
 /// `unshare` holds the namespaces, and its child is their first process: when that ends the kernel ends all others, as
 /// a power cut would.
 package struct LocalNode: Sendable {
+    /// The state of the machine, whatever runs on it.
+    enum State: String {
+        case running, paused, disconnected, off
+    }
+
     let options: ClusterOptions
     let isControlPlane: Bool
     /// The networks of all nodes, whose first addresses are the host's.
@@ -32,6 +37,33 @@ package struct LocalNode: Sendable {
             Files.exists("/proc/\(pid)/ns/net")
         else { return nil }
         return pid
+    }
+
+    /// - Parameter links: the host's links; nil if they cannot be read, and the machine then counts as connected.
+    func state(_ links: HostLinks?) -> State {
+        guard let pid = self.holder else { return .off }
+        // The state follows the name in parentheses (proc(5)).
+        if Files.line("/proc/\(pid)/stat")?.contains(") T ") == true { return .paused }
+        return links.map { $0.links[self.link]?.bridge == self.bridge } ?? true ? .running : .disconnected
+    }
+
+    /// True if the machine runs, and Martlet on it.
+    func isServing(_ links: HostLinks?) -> Bool { self.state(links) == .running && self.supervisor != nil }
+
+    /// The PID that the node's supervisor has on the machine; nil if it is stopped.
+    private var supervisor: Int32? { ProcessLock.holder(path: ClusterLayout(self.options).pidFile) }
+
+    /// A path of the program that a serving node runs, even if its file has been replaced.
+    var runningProgram: String { "/proc/\(self.holder ?? 0)/root/proc/\(self.supervisor ?? 0)/exe" }
+
+    /// The settings that `join` and `restore` need as arguments. The node gets the others from the cluster.
+    var ownArguments: [String] {
+        let scopes: [Setting.Scope] = self.isControlPlane ? [.node, .controlPlane] : [.node]
+        return SavedFlags.arguments(
+            self.options.flags.filter {
+                scopes.contains(Setting.scope(of: $0.key)) && !ClusterOptions.recordedFlags.contains($0.key)
+            }
+        )
     }
 
     /// Creates the machine if it is off, resumes it if it is paused, and connects it to the bridge.
@@ -114,20 +146,20 @@ package struct LocalNode: Sendable {
     }
 
     /// The arguments of `nsenter` that run a command on the machine.
-    package func entering(_ command: [String]) throws -> [String] {
+    /// - Parameter onlyNetwork: true to leave the command with the host's files and working directory.
+    package func entering(_ command: [String], onlyNetwork: Bool = false) throws -> [String] {
         guard let pid = self.holder else {
             throw BootstrapError(.notReady, "\(self.name) is off: `martlet node start \(self.name)` starts it")
         }
-        return [
-            "--target", "\(pid)", "--net", "--mount", "--uts", "--ipc", "--pid=/proc/\(pid)/ns/pid_for_children", "--",
-        ]
-            + command
+        let others = ["--mount", "--uts", "--ipc", "--pid=/proc/\(pid)/ns/pid_for_children"]
+        return ["--target", "\(pid)", "--net"] + (onlyNetwork ? [] : others) + ["--"] + command
     }
 
     /// Runs this program on the machine, and returns what it printed.
     @discardableResult
-    func martlet(_ arguments: [String]) async throws -> String {
-        let command = try self.entering([Files.linkTarget(Program.ownPath) ?? "martlet"] + arguments)
+    func martlet(_ arguments: [String], onlyNetwork: Bool = false) async throws -> String {
+        let program = Files.linkTarget(Program.ownPath) ?? "martlet"
+        let command = try self.entering([program] + arguments, onlyNetwork: onlyNetwork)
         do {
             return try await Program.required("nsenter").output(command)
         } catch let error as ProgramError {

@@ -9,8 +9,8 @@ package struct LogQuery: Sendable {
         "apiserver", "backup", "balancer", "certificate-renewal", NodeLog.consoleComponent, "control-plane",
         "controller-manager", "default-objects", "dns", "firewall", "images", "ingress-controller", "ingress-proxy",
         "kubelet", "leader-election", "load-balancers", "local-volumes", "manifests", "membership", "network",
-        "network-policy", "node", "pod-router", "proxy", "runtime", "scheduler", "shared-keys", "store", "supervisor",
-        "virtual-ip",
+        "network-policy", "node", "pod-router", "proxy", "published-ports", "runtime", "scheduler", "shared-keys",
+        "store", "supervisor", "virtual-ip",
     ]
 
     let lines: Int

@@ -33,7 +33,8 @@ struct ManifestDirectory: Sendable {
                 let path = "\(self.path)/\(prefix)\(name)"
                 if Files.kind(of: "\(path)/.") == .directory {
                     add("\(prefix)\(name)/", depth: depth + 1)
-                } else if Self.suffixes.contains(where: name.hasSuffix) {
+                } else if Self.suffixes.contains(where: name.hasSuffix) || !Files.exists(path) {
+                    // A link that leads nowhere may have led to a directory, whose objects must not be pruned.
                     listing.updateValue(try? FileStamp(path), forKey: prefix + name)
                 }
             }

@@ -57,6 +57,10 @@ package struct ClusterLayout: Hashable, Sendable {
     var lastBackup: SavedLines { SavedLines(path: "\(self.dataDirectory)/last-backup") }
     /// The beginning of the paths of the `ComponentRecord`s.
     var health: String { "\(self.stateDirectory)/health" }
+    /// The `PublicationRecord` of a cluster of local nodes.
+    var publishedPorts: String { "\(self.stateDirectory)/published-ports.json" }
+    /// The name and the addresses of the host of local nodes, for their API servers' certificates.
+    var hostNames: SavedLines { Self.hostNames(in: self.dataDirectory) }
     /// The program and the backup that an upgrade can go back to.
     var beforeUpgrade: String { "\(self.dataDirectory)/before-upgrade" }
     /// True if the machine holds a member of the store.
@@ -83,6 +87,9 @@ package struct ClusterLayout: Hashable, Sendable {
     var crashes: String { "\(self.dataDirectory)/crashes" }
     /// The API server's audit log.
     package var auditLog: String { "\(self.dataDirectory)/audit/audit.log" }
+
+    /// Returns the `hostNames` of a data directory.
+    static func hostNames(in directory: String) -> SavedLines { SavedLines(path: "\(directory)/host-names") }
 }
 
 extension ClusterOptions {

@@ -18,8 +18,9 @@ struct OfflineStart: Sendable {
 
     /// The options to start with, once the node has waited long enough; nil while it lacks manifests or a pod CIDR.
     var readyOptions: ClusterOptions? {
+        let directory = self.options.staticPodDirectory
         guard self.options.isMultiNode, self.clock.steady() >= self.due,
-            (try? Files.names(in: self.options.staticPodDirectory))?.isEmpty == false
+            (try? Files.names(in: directory))?.contains(where: { !Files.exists("\(directory)/\($0)/.") }) == true
         else { return nil }
         var options = self.options
         options.assignedPodRanges = ClusterLayout(self.options).podRanges.lines.compactMap(CIDR.init(network:))

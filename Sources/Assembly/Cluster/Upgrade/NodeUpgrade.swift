@@ -86,7 +86,9 @@ package struct NodeUpgrade {
 
     /// Ends the running process and starts the new program; starts the old one again unless that is ready in time.
     package func apply(timeout: Duration, console: Console) async throws {
-        guard Files.line("/proc/\(self.process)/cgroup")?.contains("/martlet.service") != true else {
+        // The service may have started local nodes, but does not run them.
+        let isInService = Files.line("/proc/\(self.process)/cgroup")?.contains("/martlet.service") == true
+        guard !isInService || self.options.hostDirectory != nil else {
             throw BootstrapError(.badOption, "systemd runs this node: install the new package, which restarts it")
         }
         let arguments = try await self.checkedArguments()
@@ -171,7 +173,7 @@ package struct NodeUpgrade {
         try await withStepTimeout(program) { try await Program(path: program).output(arguments) }
     }
 
-    private static func version(of program: String) async throws -> (text: String, minor: Int) {
+    static func version(of program: String) async throws -> (text: String, minor: Int) {
         let text = String(try await Self.output(of: program, ["--version"]).prefix { !$0.isNewline })
         guard text.hasPrefix("martlet "), let minor = VersionSkew.minor(in: text) else {
             throw BootstrapError(.badOption, "\(program) is not martlet")

@@ -79,7 +79,7 @@ final class StaticPodSource: Sendable {
     ) throws -> [Result<CoreV1.Pod, OperationError>] {
         try Files.names(in: directory).filter { !$0.hasPrefix(".") }.compactMap { name in
             let path = "\(directory)/\(name)"
-            guard Files.kind(of: path) != .directory else { return nil }
+            guard Files.kind(of: "\(path)/.") != .directory else { return nil }
             do {
                 let bytes = try Files.read(path, upTo: 10 << 20)
                 if self.context.configuration.sharesPodManifestPath, StaticPodFile(bytes) == .otherObjects {

@@ -54,7 +54,7 @@ struct HostFacts: Codable, Sendable {
             )
         }
         for gap in self.firewallGaps where self.managesFirewalls {
-            let remedy = "see `martlet logs firewall`; for a cluster of --nodes, `martlet up` adds it again"
+            let remedy = "see `martlet logs firewall`"
             findings.append(Finding(gap, cause: "the firewall was reloaded, or cannot be changed", remedy: remedy))
         }
         if self.trackedConnectionsMax > 0, self.trackedConnections >= self.trackedConnectionsMax / 10 * 9 {

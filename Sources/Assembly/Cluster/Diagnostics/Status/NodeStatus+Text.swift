@@ -29,12 +29,16 @@ extension NodeStatus {
         let manifests = (self.manifests ?? [:]).sorted { $0.key < $1.key }.map { file, count in
             [file, count == 1 ? "1 object" : "\(count) objects"]
         }
+        let ports = (self.publishedPorts ?? []).map {
+            ["\($0.failure == nil ? "✓" : "✗") \($0.mapping.place)", "to the nodes' port \($0.mapping.nodePort)"]
+        }
         let isWorker = self.role == NodeRole.worker.rawValue
         return [
             ("components", TextColumns(rows: grid).lines),
             ("API", self.process == nil ? [] : [self.apiFailure == nil ? "ready" : "does not serve"]),
             ("store", TextColumns(rows: self.store.map(Self.row)).lines),
             ("nodes", TextColumns(rows: nodes).lines + (self.nodes.count > Self.nodesMax ? [total] : [])),
+            ("published", TextColumns(rows: ports).lines),
             ("certificates", [false, true].compactMap(self.firstExpiry)),
             ("manifests", TextColumns(rows: manifests).lines),
             ("last backup", isWorker ? [] : [self.text(self.lastBackup)]),

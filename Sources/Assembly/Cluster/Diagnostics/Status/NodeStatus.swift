@@ -79,6 +79,8 @@ struct NodeStatus: Codable, Sendable {
     var lastCrash: Record?
     /// The number of objects from each file of the manifests directory; nil if there are none.
     var manifests: [String: Int]?
+    /// The ports of the host that lead to the nodes; nil except in a cluster of local nodes.
+    var publishedPorts: [PublicationRecord.Entry]?
     var host = HostFacts()
     /// The pods on this node. They are listed only while the API does not serve.
     var pods: [Pod]?

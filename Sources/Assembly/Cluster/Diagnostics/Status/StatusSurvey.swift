@@ -81,11 +81,15 @@ package struct StatusSurvey: Sendable {
         var status = all.first { $0.process != nil && $0.apiFailure == nil } ?? all.first ?? self.blankStatus
         if status.pods != nil { status.pods = all.flatMap { $0.pods ?? [] } }
         status.lastCrash = all.compactMap(\.lastCrash).max { $0.time < $1.time }
-        let host = HostFacts(self.options, isRunning: !all.isEmpty)
+        let host = await HostFacts.settled(self.options, isRunning: !all.isEmpty)
         (status.host.firewalls, status.host.httpProxy) = (host.firewalls, host.httpProxy)
+        let record = PublicationRecord.read(self.node.layout)
+        status.publishedPorts = record?.entries
+        let cause = "the host's process has ended, which also keeps the host's firewall rules"
+        let ports = record?.findings ?? [Finding("no port is published", cause: cause, remedy: "martlet up")]
         let stopped = [Finding("the cluster is not running", remedy: "martlet up")]
         let isOff = cluster.nodes.allSatisfy { $0.holder == nil }
-        status.attention = isOff ? stopped : host.networkFindings + reports.flatMap(\.findings)
+        status.attention = isOff ? stopped : host.networkFindings + ports + reports.flatMap(\.findings)
         return status
     }
 

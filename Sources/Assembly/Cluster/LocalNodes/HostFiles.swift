@@ -1,0 +1,39 @@
+internal import Linux
+
+/// The host's `manifests` and `images` directories, which its local nodes read through links in their own.
+struct HostFiles {
+    private static let linkName = "from-host"
+
+    /// The layout of the host.
+    let layout: ClusterLayout
+
+    /// Links the directory of manifests into that of a control plane.
+    func linkManifests(into node: ClusterLayout) throws {
+        let link = "\(node.manifests)/\(Self.linkName)"
+        // The directory is not made again once it may have had objects, because an empty one would prune them all.
+        if Files.kind(of: link) == nil { try Files.makeDirectories(self.layout.manifests) }
+        try Self.link(link, to: self.layout.manifests)
+    }
+
+    /// Links each image archive into a node's directory, and removes the links of those that are gone.
+    func linkImages(into node: ClusterLayout) throws {
+        let prefix = Self.linkName + "-"
+        let names = ImageArchives(directory: self.layout.images).names
+        for name in ImageArchives(directory: node.images).names where name.hasPrefix(prefix) {
+            let path = "\(node.images)/\(name)"
+            if Files.kind(of: path) == .link, !names.contains(String(name.trimmingPrefix(prefix))) {
+                try Files.remove(path)
+            }
+        }
+        for name in names { try Self.link("\(node.images)/\(prefix)\(name)", to: "\(self.layout.images)/\(name)") }
+    }
+
+    private static func link(_ path: String, to target: String) throws {
+        guard Files.linkTarget(path) != target else { return }
+        guard [nil, .link].contains(Files.kind(of: path)) else {
+            throw BootstrapError(.file, "\(path) is in the place of a link to \(target): give it another name")
+        }
+        try Files.makeDirectories(Files.parent(path))
+        try Files.replaceLink(path, with: target)
+    }
+}

@@ -1,0 +1,171 @@
+internal import Core
+internal import Ingress
+internal import KubernetesAPI
+internal import Linux
+internal import Logging
+internal import Logs
+internal import Proxy
+internal import Runtime
+
+/// The host's process in a cluster of local nodes (`martlet node keep`). It keeps what the host does for them: the
+/// published ports, the names for the API server's certificate, NAT, and the rules in the host's firewalls.
+///
+/// It holds the cluster's `ProcessLock`, as a node's supervisor does, and so ends with `martlet stop` and `reset`. It
+/// follows the flags in the data directory's marker, so that new nodes and ports need no restart.
+package struct LocalClusterKeeper {
+    /// The components in its log.
+    static let components = ["firewall", "published-ports"]
+    private static let startTimeout = Duration.seconds(120)
+    private static let hostNamesMax = 64
+
+    private var cluster: LocalCluster
+    /// The flags that `cluster` was made from; nil before the first pass.
+    private var flags: [String: String]?
+    private let logger: Logger
+    private var publisher: PortPublisher
+    private var firewall: FirewallKeeper
+    private var nat: KernelTable
+    /// The ports of each running node's HAProxy, and the version of the configuration that they were read from.
+    private var ingress: [String: (version: FileVersion?, ports: Set<Int>)] = [:]
+    private var record: PublicationRecord?
+
+    private var layout: ClusterLayout { ClusterLayout(self.cluster.options) }
+
+    private init(_ cluster: LocalCluster, logger: Logger) throws {
+        let options = cluster.options
+        self.cluster = cluster
+        self.logger = logger
+        self.publisher = PortPublisher(anyAddress: options.anyAddress, logger: logger.of("published-ports"))
+        self.firewall = try FirewallKeeper(
+            cluster: options.tableName,
+            families: options.families,
+            logger: logger.of("firewall")
+        )
+        self.nat = KernelTable(try NftClient())
+    }
+
+    /// Starts the process unless it runs, and waits until it has made a pass with the cluster's settings.
+    /// - Parameter program: the path of the program to start; nil for this one.
+    static func start(for cluster: LocalCluster, program: String? = nil, console: Console) async throws {
+        let layout = ClusterLayout(cluster.options)
+        if ProcessLock.holder(path: layout.pidFile) == nil {
+            try await BackgroundProcess(layout: layout, console: console, program: program, timeout: Self.startTimeout)
+                .start(["node", "keep", "--data-dir", cluster.options.dataDirectory])
+        }
+        let complaint = "the host's process does not follow the settings: `martlet logs published-ports` may say why"
+        try await withTimeLimit(Self.startTimeout, complaint: complaint) {
+            while PublicationRecord.read(layout)?.flags != cluster.shape.flags {
+                try await SystemWallClock().sleep(for: .milliseconds(20))
+            }
+        }
+    }
+
+    /// Runs until SIGTERM or SIGINT. The descriptors are those that `BackgroundProcess` has handed on.
+    package static func run(_ cluster: LocalCluster, readyDescriptor: Int32, lockDescriptor: Int32?) async throws {
+        let report = try Descriptor(inherited: readyDescriptor, flag: "--ready-descriptor")
+        let inherited = try lockDescriptor.map { try Descriptor(inherited: $0, flag: "--lock-descriptor") }
+        let lock = try inherited.map(ProcessLock.init) ?? ProcessLock(path: ClusterLayout(cluster.options).pidFile)
+        let (logger, _, rotation) = NodeLog(cluster.options).open(level: Logger.Level.notice)
+        try await lock.holding {
+            try await ComponentRun.untilSignalled {
+                try await withThrowingDiscardingTaskGroup { relays in
+                    var keeper = try LocalClusterKeeper(cluster, logger: logger)
+                    // The nodes cannot do without NAT, so their start fails if there is none.
+                    try await keeper.keepNAT()
+                    await keeper.pass(&relays)
+                    ReadyReport.send(to: report)
+                    while true {
+                        try await SystemWallClock().sleep(for: NodeComponents.followInterval)
+                        await keeper.pass(&relays)
+                        await ControlPlaneNode.attempt(logger) { try rotation.rotateIfLarge() }
+                    }
+                }
+            }
+        }
+    }
+
+    private mutating func pass(_ relays: inout ThrowingDiscardingTaskGroup<any Error>) async {
+        let (ports, firewall) = (self.logger.of("published-ports"), self.logger.of("firewall"))
+        await ControlPlaneNode.attempt(ports) { try self.followSettings() }
+        let entries = await self.publisher.publish(self.routes(), in: &relays)
+        let record = PublicationRecord(flags: self.cluster.shape.flags, entries: entries)
+        await ControlPlaneNode.attempt(firewall) { try await self.keepNAT() }
+        await ControlPlaneNode.attempt(firewall) { try await self.keepFirewalls(opening: record.open) }
+        await ControlPlaneNode.attempt(ports) { try self.layout.hostNames.write(Self.hostNames()) }
+        guard record != self.record || !Files.exists(self.layout.publishedPorts) else { return }
+        await ControlPlaneNode.attempt(ports) {
+            try JSONFile.write(record, to: self.layout.publishedPorts, durable: false)
+            self.record = record
+        }
+    }
+
+    private mutating func followSettings() throws {
+        let directory = self.cluster.options.dataDirectory
+        let flags = DirectoryMarker.read(in: directory)?.flags
+        guard flags != self.flags else { return }
+        self.cluster = try LocalCluster(installed: InstalledNode.options(in: directory))
+        self.flags = flags
+    }
+
+    /// Returns the ports to publish, each with the running nodes that may serve it.
+    private mutating func routes() -> [PortPublisher.Route] {
+        let (options, links) = (self.cluster.options, try? HostLinks())
+        let running = self.cluster.nodes.filter { $0.state(links) == .running }
+        let known = self.ingress
+        self.ingress = [:]
+        for node in running {
+            let haproxy = IngressAddOn.haproxy(node.options)
+            let version = haproxy.configurationVersion
+            let former = known[node.name].flatMap { $0.version == version ? $0.ports : nil }
+            self.ingress[node.name] = (version, former ?? haproxy.ports)
+        }
+        let served = Set(self.ingress.values.flatMap(\.ports) + [options.securePort])
+        return self.cluster.shape.publication.ports(served: served).map { port in
+            let nodes = port.nodePort == options.securePort ? running.filter(\.isControlPlane) : running
+            return (port, nodes.map(\.options.nodeAddress))
+        }
+    }
+
+    /// Keeps the table for the nodes' outgoing traffic, which a firewall's reload may flush with all others.
+    private mutating func keepNAT() async throws {
+        let rules = self.cluster.shape.networks.map { network in
+            let header = network.family == .ipv4 ? "ip" : "ip6"
+            return "\(header) saddr \(network) oifname != \"\(self.cluster.bridge)\" masquerade"
+        }
+        var table = NftTable(name: self.cluster.options.tableName, family: .inet)
+        table.chains["nodes"] = .init(hook: "type nat hook postrouting priority srcnat; policy accept;", rules: rules)
+        _ = try self.nat.look()
+        try await self.nat.put(table)
+    }
+
+    /// As on any other machine, the API's port is left to the administrator.
+    private mutating func keepFirewalls(opening ports: [PublishedPort]) async throws {
+        let options = self.cluster.options
+        var traffic = FirewallTraffic(bridge: self.cluster.bridge, podRanges: self.cluster.shape.networks)
+        traffic.publishedPorts = Set(ports.filter { $0.nodePort != options.securePort && !$0.isLoopback }.map(\.port))
+        try await self.firewall.keep(options.addOns.firewall.isEnabled ? traffic : nil)
+    }
+
+    /// Returns the host's name and addresses, those that are likely to last first.
+    private static func hostNames() throws -> [String] {
+        let links = try HostLinks().links.values.sorted { $0.index < $1.index }
+        let name = NodeAddress.hostName()
+        let lasting = links.flatMap(\.lasting).map(\.description)
+        let others = Set(links.flatMap(\.addresses)).subtracting(lasting).sorted()
+        return Array(
+            ((NameRules.dnsSubdomain(name).isEmpty ? [name] : []) + lasting + others).prefix(Self.hostNamesMax)
+        )
+    }
+}
+
+extension ClusterOptions {
+    /// The data directory of the host, if this is one of its local nodes. Blocks.
+    var hostDirectory: String? {
+        let nodes = Files.parent(self.dataDirectory)
+        guard nodes.hasSuffix("/nodes") else { return nil }
+        return DirectoryMarker.read(in: Files.parent(nodes))?.flags["--nodes"] == nil ? nil : Files.parent(nodes)
+    }
+
+    /// The file with the names of a local node's host, at which its API is published; nil for any other node.
+    var hostNames: SavedLines? { self.hostDirectory.map(ClusterLayout.hostNames(in:)) }
+}

@@ -1,0 +1,108 @@
+internal import Core
+internal import Linux
+internal import LocalVolumes
+
+/// The restore of a cluster of local nodes: all stop, the control plane that made the backup is restored, and the
+/// others join it again. Each keeps its volumes and images.
+struct LocalRestore {
+    /// The settings that the nodes' machines and the host's process were made for.
+    private static let fixedFlags = ["--pod-cidr", "--service-cidr", "--secure-port"]
+
+    let cluster: LocalCluster
+    let path: String
+    let keyFile: String?
+    /// True if the backup also replaces the volumes that its node still has.
+    let volumes: Bool
+    let confirmation: ConfirmationFlag
+
+    /// Restores the cluster and starts it. Nothing is stopped before the archive has been verified.
+    func run(_ configuration: ClusterConfiguration, console: Console) async throws {
+        let own = self.cluster.options.flags
+        let changed = configuration.commandLine.flags.filter { $0.key != "--data-dir" && $0.value != own[$0.key] }
+        if let flag = changed.keys.min() {
+            throw BootstrapError(.badOption, "a cluster of --nodes keeps its settings in a restore: leave out \(flag)")
+        }
+        let snapshot = "\(ClusterLayout(self.cluster.options).store).db"
+        let archive = try await console.step("archive") {
+            defer { try? Files.remove(snapshot) }
+            return try BackupArchive(
+                path: self.path,
+                key: self.keyFile.map(BackupKey.init),
+                unpackingSnapshotTo: snapshot
+            )
+        }
+        let node = try self.node(for: archive)
+        let installed = (try? InstalledNode.options(in: node.options.dataDirectory)) ?? node.options
+        let restored = try ClusterOptions(flags: archive.flags)
+        for line in NodeRestore.differences(of: archive, restored, from: installed, rejoinsNodes: true) {
+            console.line(line)
+        }
+        console.line("This stops all nodes with their pods, and takes all objects back to the backup.")
+        try self.confirmation.ask(console, refusal: "nothing was changed")
+        try await console.step("pods of the nodes") { try await self.cluster.stopPods() }
+        try await console.step("nodes") { try await self.cluster.stop() }
+        try await console.step("network") { try await self.cluster.makeNetwork(console: console) }
+        for node in self.cluster.nodes { try await self.cluster.powerOn(node) }
+        let report = try await console.step(node.name) { try await self.restore(node) }
+        // The rest of that report is advice on the other nodes, which is followed here.
+        for line in report.split(separator: "\n\n").prefix(1).flatMap({ $0.split(separator: "\n") })
+        where line.contains(" volume") || line.hasPrefix("The former") {
+            console.line(String(line))
+        }
+        try await self.cluster.join(self.cluster.nodes.filter { $0.name != node.name }, through: node, console: console)
+        try Files.remove(self.cluster.restoreMark.path)
+        try self.cluster.announce(on: console)
+    }
+
+    /// Returns the control plane that made the backup. Throws if the backup does not fit the cluster.
+    private func node(for archive: BackupArchive) throws -> LocalNode {
+        let name = archive.flags["--node-name"] ?? ""
+        guard let node = self.cluster.nodes.first(where: { $0.name == name && $0.isControlPlane }) else {
+            let text = "the backup was made on \(name), which is no control plane of this cluster of --nodes"
+            throw BootstrapError(.badOption, "\(text): restore it in another --data-dir. Nothing was changed")
+        }
+        let differences = RunningCluster.differences(
+            asked: archive.flags,
+            running: self.cluster.options.flags,
+            among: Set(Self.fixedFlags)
+        )
+        guard differences.isEmpty else {
+            let remedy = "restore it into a cluster that `martlet up --nodes` has made with the backup's values"
+            throw BootstrapError(.badOption, "in this cluster \(differences.joined(separator: "; ")): \(remedy)")
+        }
+        _ = try RestorePlan(
+            formerName: name,
+            givenName: name,
+            ownName: name,
+            saved: archive.volumes,
+            present: VolumeDirectory(root: ClusterLayout(node.options).volumes).items(),
+            replacesVolumes: self.volumes
+        )
+        return node
+    }
+
+    /// Runs `martlet restore` on the node, and returns what it printed. From the moment that its store is replaced
+    /// until the others have joined, their stores are another cluster's, so a mark keeps them from being started.
+    private func restore(_ node: LocalNode) async throws -> String {
+        let endpoint =
+            self.cluster.virtualIP.map { "--control-plane-vip=\($0)" }
+            ?? "--control-plane-endpoint=\(node.options.ownEndpoint)"
+        let arguments =
+            ["restore", Self.absolute(self.path), "--force", endpoint] + node.ownArguments
+            + (self.keyFile.map { ["--key-file", Self.absolute($0)] } ?? []) + (self.volumes ? ["--volumes"] : [])
+        let (mark, identity) = (self.cluster.restoreMark, "\(ClusterLayout(node.options).store)/identity")
+        let (wasMarked, store) = (!mark.lines.isEmpty, Files.identity(of: identity)?.inode)
+        try mark.write([Self.absolute(self.path)])
+        do {
+            return try await node.martlet(arguments)
+        } catch  where !wasMarked && Files.identity(of: identity)?.inode == store {
+            try Files.remove(mark.path)
+            throw BootstrapError(.process, "\(error)\nNothing was restored. `martlet up` starts the cluster as it was")
+        }
+    }
+
+    /// Commands on a node begin at `/`.
+    private static func absolute(_ path: String) -> String {
+        path.hasPrefix("/") ? path : "\(CurrentProcess.directory ?? "")/\(path)"
+    }
+}

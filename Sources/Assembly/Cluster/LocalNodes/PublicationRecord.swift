@@ -1,0 +1,35 @@
+internal import Runtime
+
+/// The ports that the `LocalClusterKeeper` has published, or has failed to, as it records them for the commands.
+struct PublicationRecord: Codable, Equatable, Sendable {
+    /// One port.
+    struct Entry: Codable, Equatable, Sendable {
+        var mapping: PublishedPort
+        /// The reason why the host does not listen there; nil if it does.
+        var failure: String?
+    }
+
+    /// The flags of the `LocalCluster.Shape` that the keeper follows.
+    var flags: [String: String]
+    var entries: [Entry]
+
+    /// Returns the record of the keeper that runs; nil if there is none.
+    static func read(_ layout: ClusterLayout) -> PublicationRecord? {
+        guard ProcessLock.holder(path: layout.pidFile) != nil else { return nil }
+        return try? JSONFile.read(PublicationRecord.self, at: layout.publishedPorts)
+    }
+
+    /// The ports at which the host listens.
+    var open: [PublishedPort] { self.entries.filter { $0.failure == nil }.map(\.mapping) }
+
+    var findings: [Finding] {
+        self.entries.filter { $0.failure != nil }.map { entry in
+            Finding(
+                "the nodes' port \(entry.mapping.nodePort) is not published at \(entry.mapping.place)",
+                cause: entry.failure,
+                remedy:
+                    "free that port, or add another to `martlet up --publish`, as HOST_PORT:\(entry.mapping.nodePort)"
+            )
+        }
+    }
+}
