@@ -3,7 +3,7 @@ internal import Documents
 internal import KubernetesAPI
 internal import Wire
 
-/// What the objects of a kubeadm or k3s cluster tell about its setup. It does no I/O.
+/// The setup of a kubeadm or k3s cluster, as its objects show it. It does no I/O.
 struct FormerCluster {
     /// A flag without its dashes.
     struct Argument: Equatable {

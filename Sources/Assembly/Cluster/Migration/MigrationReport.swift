@@ -3,7 +3,7 @@ internal import Core
 internal import Documents
 internal import KubernetesAPI
 
-/// What `martlet migrate` says before it changes anything. It does no I/O.
+/// The report that `martlet migrate` prints before it changes anything. It does no I/O.
 struct MigrationReport {
     /// The maximum number of keys that one paragraph names.
     private static let namedMax = 20
@@ -24,7 +24,7 @@ struct MigrationReport {
             + SavedFlags.arguments(flags).map { "  \($0)" }
     }
 
-    /// What will differ on a control plane with these options.
+    /// The differences on a control plane with these options.
     func differences(_ options: ClusterOptions) -> [String] {
         let all = self.nodeRemarks(options) + self.addOnRemarks(options) + self.objectRemarks(options)
         return ["", "What will differ:"] + all.map { "  - \($0)" }
