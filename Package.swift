@@ -178,8 +178,8 @@ let package = Package(
             .platform,
             "Store",
             [
-                "CCrypt", "Core", "Documents", "Wire", "Raft", "MVCC", "Identity", "Transport", "RPC", "Storage", nio,
-                crypto, jwt, "Logs", logging, deque,
+                "CCrypt", "Core", "Documents", "Wire", "Raft", "MVCC", "Linux", "Identity", "Transport", "RPC",
+                "Storage", nio, crypto, jwt, "Logs", logging, deque,
             ]
         ),
         library(
@@ -270,7 +270,7 @@ let package = Package(
             .components,
             "Ingress",
             [
-                "Core", "Documents", "Wire", "KubernetesAPI", "Linux", "Identity", "KubernetesClient",
+                "Core", "Documents", "Wire", "KubernetesAPI", "Linux", "Identity", "Transport", "KubernetesClient",
                 "ControllerRuntime", nio, nioPosix, x509, "Logs", logging,
             ]
         ),
@@ -443,8 +443,8 @@ let package = Package(
         tests(
             "ProxyTests",
             [
-                "Core", "Documents", "Wire", "KubernetesAPI", "Linux", "KubernetesClient", "Proxy", "TestSupport",
-                logging,
+                "Core", "Documents", "Wire", "KubernetesAPI", "Linux", "Transport", "KubernetesClient", "Proxy",
+                "TestSupport", logging,
             ]
         ),
         tests(

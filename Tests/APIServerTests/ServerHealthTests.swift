@@ -95,6 +95,8 @@ struct ServerHealthTests {
                 #"apiserver_current_inflight_requests{request_kind="readOnly"} 1"#,
                 #"apiserver_storage_objects{resource="namespaces"} "#,
                 #"apiserver_flowcontrol_nominal_limit_seats{priority_level="workload-low"} 245"#,
+                "# TYPE apiserver_request_sli_duration_seconds histogram",
+                #"apiserver_client_certificate_expiration_seconds_bucket{le="2.592e+06"} "#,
                 "process_resident_memory_bytes ", "process_cpu_seconds_total ", "kubernetes_build_info{",
             ] {
                 #expect(answer.text.contains(line), "\(line)")

@@ -26,16 +26,11 @@ struct KubeletServerTests {
             "owner": Self.codes([403, 403, 403, 200, 200, 200, 200]),
             "run": "probed\n 200\nSeccomp:\t2\n 200",
             "metrics": """
-            kubelet_desired_pods kubelet_http_requests_total kubelet_node_name kubelet_running_containers \
-            kubelet_running_pods kubernetes_build_info\u{20}
             container_cpu_usage_seconds_total container_memory_working_set_bytes container_start_time_seconds \
             node_cpu_usage_seconds_total node_memory_working_set_bytes pod_cpu_usage_seconds_total \
             pod_memory_working_set_bytes resource_scrape_error\u{20}
-            container_cpu_usage_seconds_total container_fs_inodes_total container_fs_usage_bytes container_last_seen \
-            container_memory_rss container_memory_usage_bytes container_memory_working_set_bytes \
-            container_network_receive_bytes_total container_network_receive_errors_total \
-            container_network_transmit_bytes_total container_network_transmit_errors_total machine_cpu_cores \
-            machine_memory_bytes\u{20}
+            container_cpu_usage_seconds_total container_memory_cache container_network_receive_packets_total \
+            container_spec_cpu_shares kubelet_node_name kubelet_running_pods kubelet_runtime_operations_total\u{20}
             # HELP prober_probe_total Container probes, by result.
             # TYPE prober_probe_total counter
             prober_probe_total{container="c",namespace="default",pod="probed",UID,probe_type="Liveness",\

@@ -32,7 +32,9 @@ struct ControllerLoop<C: Controller>: Loop {
     mutating func changed(_ resource: GroupVersionResource, _ change: ObjectChange, _ world: World) {
         let isCustom = ResourceRegistry.withAllFeatures.resource(resource) == nil
         for watch in self.controller.watches where isCustom ? watch.resource == nil : watch.resource == resource {
-            for key in watch.keys(resource, change, world) { self.queue.add(key) }
+            // The time counts only for the queue's metrics.
+            let now = Instant(nanosecondsSinceEpoch: 0)
+            for key in watch.keys(resource, change, world) { self.queue.add(key, now: now) }
         }
     }
 
@@ -45,7 +47,7 @@ struct ControllerLoop<C: Controller>: Loop {
             result.events = events + result.events
         }
         if let moment = result.requeueAt { self.queue.add(key, at: moment) }
-        self.queue.finish(key)
+        self.queue.finish(key, now: now)
         return result
     }
 }

@@ -68,6 +68,19 @@ struct EndpointsTests {
         #expect(slices[0].ports.map(\.port) == [8080])
     }
 
+    @Test func aSliceTellsWhenItsPodBecameReady() throws {
+        var simulation = self.simulation()
+        simulation.create(self.service)
+        simulation.settle()
+        simulation.create(self.pod("a"))
+        simulation.run()
+        let pod = try #require(simulation.world.list(CoreV1.Pod.self).first)
+        let ready = try #require(pod.status.conditions.first { $0.type == .ready })
+        let slice = try #require(simulation.world.list(DiscoveryV1.EndpointSlice.self).first)
+        let time = TimeText.encode(seconds: ready.lastTransitionTime.instant.secondsSinceEpoch)
+        #expect(slice.metadata.annotations == ["endpoints.kubernetes.io/last-change-trigger-time": time])
+    }
+
     @Test func eachFamilyOfAServiceHasItsSlices() throws {
         var simulation = self.simulation()
         var (service, pod) = (self.service, self.pod("a"))

@@ -71,7 +71,7 @@ struct DNSListenerTests {
                 // Too long for a datagram, between both servers and to the client.
                 #expect(try await Self.ask("many.test", at: server, overTCP: overTCP)?.answers.count == 100)
             }
-            let page = near.service.withLock { $0.metrics.text(cacheCounts: $0.cacheCounts) }
+            let page = near.service.withLock { $0.metrics.page(cacheCounts: $0.cacheCounts).text }
             for line in [
                 #"coredns_cache_entries{type="success",server="dns://:53",view="",zones="."} 2"#,
                 #"coredns_dns_requests_total{family="\#(address == "::1" ? 2 : 1)",proto="tcp",type="A""#,

@@ -167,12 +167,12 @@ struct KubeletFixture {
             sysctls: SysctlAllowList(),
             resources: resources
         )
-        let provider = StatsProvider(context: context, csi: csi, counters: tools.counters)
+        let provider = StatsProvider(context: context, csi: csi)
         let pods = PodManager(tools: tools, admission: admission, references: nil)
         try await withThrowingTaskGroup(of: Void.self) { group in
             group.addTask { await pods.run() }
             group.addTask {
-                await RuntimeWatcher(cri: cri, pods: pods, clock: SystemWallClock(), logger: context.logger).run()
+                await RuntimeWatcher(context: context, pods: pods).run()
             }
             try await body(
                 KubeletFixture(cluster: cluster, pods: pods, tools: tools, pressure: pressure, provider: provider)

@@ -2,6 +2,7 @@ import Core
 import Foundation
 import Logging
 import Testing
+import Transport
 
 @testable import Proxy
 
@@ -53,7 +54,12 @@ struct HealthCheckTests {
                 "nodeEligible": false}
                 """
         )
-        let metrics = status.metricsAnswer("/metrics").text.split(separator: "\n")
+        status.didProgram(changesAt: [start], now: start + .seconds(61))
+        var page = MetricsWriter()
+        status.writeMetrics(to: &page)
+        let metrics = page.text.split(separator: "\n")
+        #expect(metrics.contains("kubeproxy_network_programming_duration_seconds_bucket{le=\"60\"} 0"))
+        #expect(metrics.contains("kubeproxy_network_programming_duration_seconds_bucket{le=\"65\"} 1"))
         #expect(metrics.contains("kubeproxy_proxy_healthz_total{code=\"503\"} 3"))
         #expect(metrics.contains("kubeproxy_sync_full_proxy_rules_duration_seconds_count 1"))
     }

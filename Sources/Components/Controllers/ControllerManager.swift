@@ -97,8 +97,13 @@ package struct ControllerManager: Sendable {
             logger: self.configuration.logger
         )
         let runs = controllers.map { self.prepare($0, informers) }
+        let metrics = self.configuration.client.metrics
+        metrics.collect("workqueue") { writer in
+            WorkQueueStatistics.write(runs.map { (QueueName.of(controller: $0.name), $0.statistics()) }, to: &writer)
+        }
+        defer { metrics.collect("workqueue", nil) }
         try await withThrowingTaskGroup(of: Void.self) { group in
-            for (name, run) in runs { group.addPart(name) { await run() } }
+            for (name, run, _) in runs { group.addPart(name) { await run() } }
             group.addPart("informers") { try await informers.run() }
             try await group.next()
         }
@@ -160,11 +165,11 @@ package struct ControllerManager: Sendable {
         )
     }
 
-    /// Registers a controller with the informers, and returns its name and the function that runs it.
+    /// Registers a controller with the informers, and returns its name, its work and its queue's metrics.
     private func prepare(
         _ controller: some Controller,
         _ informers: SharedInformers
-    ) -> (name: String, run: @Sendable () async -> Void) {
+    ) -> (name: String, run: @Sendable () async -> Void, statistics: @Sendable () -> WorkQueueStatistics) {
         let client = self.client(of: type(of: controller).name)
         let recorder = EventRecorder(
             client: client,
@@ -192,7 +197,7 @@ package struct ControllerManager: Sendable {
                 group.cancelAll()
             }
         }
-        return (type(of: controller).name, run)
+        return (type(of: controller).name, run, { runner.statistics })
     }
 }
 

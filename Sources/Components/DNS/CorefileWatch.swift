@@ -1,22 +1,21 @@
 internal import Core
 internal import KubernetesAPI
 internal import KubernetesClient
+internal import Linux
 internal import Logging
-internal import NIOCore
 internal import Synchronization
 internal import Transport
 internal import Wire
 
 /// Keeps the server's settings in sync with the ConfigMap `kube-system/coredns`, records events for its problems, and
-/// serves metrics while the Corefile asks for them.
+/// serves metrics where the Corefile or the configuration asks for them.
 struct CorefileWatch: Sendable {
-    /// The retry delay when the port of the metrics is in use.
-    private static let retryDelay = Duration.seconds(10)
     /// The maximum number of problems in one event.
     private static let problemsMax = 8
 
     private let responder: QueryResponder
     private let addresses: [IPAddress]
+    private let standardPlace: Corefile.MetricsAddress?
     private let client: KubernetesClient
     private let events: EventRecorder
     private let logger: Logger
@@ -24,6 +23,7 @@ struct CorefileWatch: Sendable {
     init(responder: QueryResponder, configuration: DNSConfiguration, client: KubernetesClient, logger: Logger) {
         self.responder = responder
         self.addresses = configuration.addresses
+        self.standardPlace = configuration.metricsAddress.map { .init(host: $0, port: 9153) }
         self.client = client
         self.logger = logger
         let (host, clock) = (configuration.nodeName, responder.clock)
@@ -37,22 +37,25 @@ struct CorefileWatch: Sendable {
         let (changes, change) = AsyncStream.makeStream(of: CoreV1.ConfigMap?.self, bufferingPolicy: .bufferingNewest(1))
         try informers.informer(CoreV1.ConfigMap.self, namespace: "kube-system", fieldSelector: "metadata.name=coredns")
             .onChange { _, new in change.yield(new) }
+        // No change is reported while there is no ConfigMap.
+        change.yield(nil)
         async let _ = informers.run()
         async let _ = self.events.run()
         await withTaskGroup(of: Void.self) { group in
             var served: (address: Corefile.MetricsAddress, stop: AsyncStream<Never>.Continuation)?
             for await configMap in changes {
                 self.apply(configMap)
-                let wanted = self.responder.service.withLock { $0.corefile.metrics }
+                let asked = self.responder.service.withLock { $0.corefile.metrics }
+                let wanted = asked ?? self.standardPlace
                 guard wanted != served?.address else { continue }
                 served?.stop.finish()
                 await group.waitForAll()
                 served = nil
-                guard let wanted, let configMap else { continue }
+                guard let wanted else { continue }
                 let (stopped, stop) = AsyncStream<Never>.makeStream()
                 served = (wanted, stop)
                 group.addTask {
-                    async let _ = self.serveMetrics(at: wanted, askedBy: configMap)
+                    async let _ = self.serveMetrics(at: wanted, askedBy: asked == nil ? nil : configMap)
                     for await _ in stopped {}
                 }
             }
@@ -82,34 +85,18 @@ struct CorefileWatch: Sendable {
         self.events.record(configMap, .warning, reason: reason, message: message)
     }
 
-    private func serveMetrics(at place: Corefile.MetricsAddress, askedBy configMap: CoreV1.ConfigMap) async throws {
+    private func serveMetrics(at place: Corefile.MetricsAddress, askedBy configMap: CoreV1.ConfigMap?) async {
         let hosts = place.host.map { [$0] } ?? self.addresses.map(\.description)
-        let endpoints = hosts.map { HTTPEndpoint.tcp(host: $0, port: place.port) }
-        for attempt in 0... {
-            do {
-                let page = MetricsPage(responder: self.responder)
-                try await HTTPServer(addresses: endpoints, logger: self.logger, handler: page).run()
-            } catch {
-                try Task.checkCancellation()
-                if attempt == 0 { self.warn(configMap, reason: "MetricsNotServed", "prometheus: \(error)") }
-            }
-            try await self.responder.clock.sleep(for: Self.retryDelay)
-        }
-    }
-
-    private struct MetricsPage: HTTPHandler {
-        let responder: QueryResponder
-
-        func handle(_ request: HTTPServerRequest, _ response: HTTPResponseWriter) async {
+        var server = PageServer(at: hosts.map { .tcp(host: $0, port: place.port) }) { path, _ in
+            guard path == "/metrics" else { return .notFound }
             let (metrics, counts) = self.responder.service.withLock { ($0.metrics, $0.cacheCounts) }
-            let isAsked = request.head.path.split(separator: "?").first == "/metrics"
-            let body = ByteBuffer(string: isAsked ? metrics.text(cacheCounts: counts) : "404 page not found\n")
-            let headers: HTTPHeaders = ["content-type": "text/plain; version=0.0.4; charset=utf-8"]
-            do {
-                try await response.respond(status: isAsked ? 200 : 404, headers: headers, body: body)
-            } catch {
-                response.reset()
-            }
+            var page = metrics.page(cacheCounts: counts)
+            page.addProcess()
+            return PageServer.Page(page)
         }
+        if let configMap {
+            server.didFail = { self.warn(configMap, reason: "MetricsNotServed", "prometheus: \($0)") }
+        }
+        await server.run(clock: self.responder.clock, logger: self.logger)
     }
 }

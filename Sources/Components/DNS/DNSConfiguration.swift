@@ -17,6 +17,8 @@ package struct DNSConfiguration: Sendable {
     package var clients: [CIDR]
     /// The node that events name as their source.
     package var nodeName = ""
+    /// The address at whose port 9153 metrics are served unless the Corefile names a place; nil for none.
+    package var metricsAddress: String?
 
     /// Describes a server.
     package init(addresses: [IPAddress], port: Int, domain: DNSName, clients: [CIDR]) {

@@ -11,7 +11,7 @@ struct DNSMetrics: Sendable {
         0: "NOERROR", 1: "FORMERR", 2: "SERVFAIL", 3: "NXDOMAIN", 4: "NOTIMP", 5: "REFUSED", 16: "BADVERS",
     ]
     /// An empty histogram with buckets from 250 µs to 8 s.
-    private static let noDurations = Histogram(bounds: (0..<16).map { 0.00025 * Double(1 << $0) })
+    private static let noDurations = Histogram(bounds: Histogram.bounds(from: 0.00025, factor: 2, count: 16))
     private static let server = MetricsWriter.labels(["server": "dns://:53", "view": ""])
 
     /// The query counts, indexed by type (0 for all beyond 255), protocol and family.
@@ -35,8 +35,7 @@ struct DNSMetrics: Sendable {
 
     /// Records the same duration for `times` queries.
     mutating func record(_ duration: Duration, times: Int = 1) {
-        let seconds = Double(duration.nanoseconds) / 1e9
-        for _ in 0..<times { self.durations.record(seconds) }
+        for _ in 0..<times { self.durations.record(duration) }
     }
 
     /// Counts a cache lookup; `isDenial` is nil for a miss.
@@ -54,11 +53,11 @@ struct DNSMetrics: Sendable {
         let labels = MetricsWriter.labels(["proxy_name": "forward", "rcode": name, "to": server.description])
         // Servers that are no longer configured stay in the metrics, up to a limit.
         if self.upstreams[labels] == nil, self.upstreams.count == 256 { self.upstreams = [:] }
-        self.upstreams[labels, default: Self.noDurations].record(Double(duration.nanoseconds) / 1e9)
+        self.upstreams[labels, default: Self.noDurations].record(duration)
     }
 
     /// The page for Prometheus.
-    func text(cacheCounts: (success: Int, denial: Int)) -> String {
+    func page(cacheCounts: (success: Int, denial: Int)) -> MetricsWriter {
         var page = MetricsWriter()
         let (zone, zones) = ("\(Self.server),zone=\".\"", "\(Self.server),zones=\".\"")
         var requests: [String: Int] = [:]
@@ -90,7 +89,7 @@ struct DNSMetrics: Sendable {
         page.add("coredns_proxy_request_duration_seconds", "Time of upstream servers.", self.upstreams.map { ($0, $1) })
         page.add("coredns_forward_max_concurrent_rejects_total", .counter, "Queries over the limit.", self.rejections)
         page.add("coredns_reload_failed_total", .counter, "Corefiles that could not be read.", self.failedReloads)
-        return page.text
+        return page
     }
 
     private static func name(ofCode code: Int) -> String { Self.codeNames[code] ?? "\(code)" }

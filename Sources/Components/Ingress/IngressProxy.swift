@@ -6,6 +6,7 @@ internal import Linux
 package import Logging
 internal import Logs
 internal import Synchronization
+internal import Transport
 internal import Wire
 
 /// The ingress controller's part on every node: it runs HAProxy while the node is chosen to serve ingress and the
@@ -16,6 +17,8 @@ package struct IngressProxy: Sendable {
     /// The interval at which HAProxy is checked and failures are retried.
     private static let checkInterval = Duration.seconds(2)
 
+    /// The address at whose port 10254 metrics are served while HAProxy is needed; nil for none.
+    package var metricsAddress: String?
     private let nodeName: String
     private let process: HAProxyProcess
     private let client: KubernetesClient
@@ -89,6 +92,7 @@ package struct IngressProxy: Sendable {
             let slices = SharedInformers(client: client, clock: clock, seed: seed, logger: self.logger)
             try await withThrowingTaskGroup(of: Void.self) { group in
                 group.addTask { await events.run() }
+                if let host = self.metricsAddress { group.addTask { await self.serveMetrics(at: host) } }
                 try await self.serve(head, informers: slices, loop: loop, events: events)
             }
         }
@@ -146,6 +150,20 @@ package struct IngressProxy: Sendable {
             reported = problems
             return .atTick(every: Self.checkInterval)
         }
+    }
+
+    private func serveMetrics(at host: String) async {
+        let server = PageServer(at: [.tcp(host: host, port: 10254)]) { path, _ in
+            guard path == "/metrics" else { return .notFound }
+            do {
+                var page = MetricsWriter()
+                HAProxyStatistics(try await self.process.run(commands: [HAProxyStatistics.command])).write(to: &page)
+                return PageServer.Page(page)
+            } catch {
+                return PageServer.Page(status: 503, text: "\(error)\n")
+            }
+        }
+        await server.run(clock: self.clock, logger: self.logger)
     }
 
     private func report(_ problem: String, to events: EventRecorder) {

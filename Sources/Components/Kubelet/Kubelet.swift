@@ -49,7 +49,8 @@ package final class Kubelet: Sendable {
 
     /// Runs until cancelled. Containers go on running, and the next kubelet takes them over.
     package func run() async throws {
-        let cri = CRIClient(GRPCClient(http: self.runtime))
+        let metrics = self.client?.metrics ?? MetricRegistry()
+        let cri = CRIClient(GRPCClient(http: self.runtime), metrics: metrics)
         guard let version = await self.waitForRuntime(cri) else { return }
         var configuration = self.configuration
         if let driver = try await self.cgroupDriver(cri) { configuration.cgroupDriver = driver }
@@ -71,7 +72,8 @@ package final class Kubelet: Sendable {
             machine: machine,
             runtimeVersion: "\(version.runtimeName)://\(version.runtimeVersion)",
             clock: self.clock,
-            logger: self.logger
+            logger: self.logger,
+            metrics: metrics
         )
         try await session.run()
         await self.runtime.shutdown()

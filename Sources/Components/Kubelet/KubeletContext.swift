@@ -11,6 +11,9 @@ final class KubeletContext: Sendable {
     let system: any SystemCalls
     let clock: any WallClock
     let logger: Logger
+    /// The metrics of the page `/metrics`.
+    let metrics: MetricRegistry
+    let counters: KubeletCounters
 
     init(
         cri: CRIClient,
@@ -18,7 +21,8 @@ final class KubeletContext: Sendable {
         node: NodeFacts,
         system: any SystemCalls,
         clock: any WallClock,
-        logger: Logger
+        logger: Logger,
+        metrics: MetricRegistry = MetricRegistry()
     ) {
         self.cri = cri
         self.configuration = configuration
@@ -26,5 +30,7 @@ final class KubeletContext: Sendable {
         self.system = system
         self.clock = clock
         self.logger = logger
+        self.metrics = metrics
+        self.counters = KubeletCounters(in: metrics)
     }
 }

@@ -36,7 +36,8 @@ final class KubeletSession: Sendable {
         machine: MachineFacts,
         runtimeVersion: String,
         clock: any WallClock,
-        logger: Logger
+        logger: Logger,
+        metrics: MetricRegistry
     ) throws {
         self.machine = machine
         self.runtimeVersion = runtimeVersion
@@ -69,7 +70,7 @@ final class KubeletSession: Sendable {
         var cgroups: PodCgroups?
         if configuration.groupsPods {
             let writer = try configuration.cgroupDriver.writer(clock: clock)
-            cgroups = PodCgroups(configuration, machine: machine, writer: writer, logger: logger)
+            cgroups = PodCgroups(configuration, machine: machine, writer: writer, logger: logger, metrics: metrics)
         }
         self.context = KubeletContext(
             cri: cri,
@@ -77,7 +78,8 @@ final class KubeletSession: Sendable {
             node: node,
             system: LinuxSystemCalls(),
             clock: clock,
-            logger: logger
+            logger: logger,
+            metrics: metrics
         )
         self.tools = PodTools(
             context: self.context,
@@ -115,14 +117,7 @@ final class KubeletSession: Sendable {
         let port = try await server?.bind() ?? 0
         try await withThrowingTaskGroup(of: Void.self) { group in
             group.addPart("pods") { await self.pods.run() }
-            group.addPart("runtime watcher") {
-                await RuntimeWatcher(
-                    cri: self.context.cri,
-                    pods: self.pods,
-                    clock: self.context.clock,
-                    logger: self.context.logger
-                ).run()
-            }
+            group.addPart("runtime watcher") { await RuntimeWatcher(context: self.context, pods: self.pods).run() }
             group.addPart("log rotation") { await LogRotator(context: self.context).run() }
             group.addPart("container collection") {
                 await ContainerCollector(context: self.context, pods: self.pods).run()
@@ -174,7 +169,7 @@ final class KubeletSession: Sendable {
     }
 
     private func makeServer() throws -> KubeletServing? {
-        let provider = StatsProvider(context: self.context, csi: self.tools.csi, counters: self.tools.counters)
+        let provider = StatsProvider(context: self.context, csi: self.tools.csi)
         let client = self.cluster?.client
         return try KubeletServing(context: self.context, provider: provider, pods: self.pods, client: client)
     }

@@ -1,5 +1,6 @@
 internal import Core
 internal import KubernetesClient
+internal import Transport
 
 /// The health check response that tells a load balancer whether this node has endpoints of a Service with
 /// `externalTrafficPolicy: Local`.
@@ -28,7 +29,7 @@ struct HealthCheck: Hashable, Sendable {
     }
 
     /// Returns the response in kube-proxy's format. Most load balancers look only at its status code.
-    func answer(isProxyHealthy: Bool) -> HealthCheckServers.Answer {
+    func answer(isProxyHealthy: Bool) -> PageServer.Page {
         let text = """
             {
             \t"service": {
@@ -40,6 +41,8 @@ struct HealthCheck: Hashable, Sendable {
             }
             """
         let status = self.localEndpoints > 0 && isProxyHealthy ? 200 : 503
-        return .init(status: status, contentType: "application/json", text: text, weight: self.localEndpoints)
+        var page = PageServer.Page(status: status, contentType: "application/json", text: text)
+        page.fields["x-load-balancing-endpoint-weight"] = "\(self.localEndpoints)"
+        return page
     }
 }

@@ -1,7 +1,6 @@
 internal import Core
 internal import KubernetesClient
 internal import Logging
-internal import NIOCore
 internal import Synchronization
 internal import Transport
 
@@ -9,25 +8,11 @@ internal import Transport
 ///
 /// State: `Mutex`; servers run as children of `run`.
 final class HealthCheckServers: Sendable {
-    /// The answer to a request.
-    struct Answer: Hashable {
-        static let notFound = Answer(status: 404, text: "404 page not found\n")
-
-        var status = 200
-        var contentType = "text/plain; charset=utf-8"
-        var text: String
-        /// The value of `X-Load-Balancing-Endpoint-Weight`.
-        var weight: Int?
-    }
-
     private struct State {
         var checks: [UInt16: HealthCheck] = [:]
         /// The stop signals of the running servers, by port.
         var ends: [UInt16: AsyncStream<Void>.Continuation] = [:]
     }
-
-    /// The initial and maximum backoff when a port is in use.
-    private static let retryDelay = (first: Duration.seconds(1), last: Duration.seconds(60))
 
     private let host: String
     private let isProxyHealthy: @Sendable () -> Bool
@@ -94,44 +79,8 @@ final class HealthCheckServers: Sendable {
     }
 
     /// Serves a port until cancelled, answering by the request's path. Retries while the port is in use.
-    func serve(_ port: UInt16, host: String? = nil, answer: @escaping @Sendable (String) -> Answer?) async {
-        var delay = Self.retryDelay.first
-        while !Task.isCancelled {
-            do {
-                let server = try HTTPServer(
-                    addresses: [.tcp(host: host ?? self.host, port: Int(port))],
-                    logger: self.logger,
-                    handler: Handler(answer: answer)
-                )
-                try await server.run()
-            } catch {
-                guard !Task.isCancelled else { return }
-                self.logger.warning(
-                    "failed to serve health checks",
-                    metadata: ["port": "\(port)", "error": "\(error)"]
-                )
-                try? await self.clock.sleep(for: delay)
-                delay = min(delay * 2, Self.retryDelay.last)
-            }
-        }
-    }
-
-    private struct Handler: HTTPHandler {
-        let answer: @Sendable (String) -> Answer?
-
-        func handle(_ request: HTTPServerRequest, _ response: HTTPResponseWriter) async {
-            let path = String(request.head.path.prefix { $0 != "?" })
-            guard let answer = self.answer(path) else { return response.reset() }
-            var headers: HTTPHeaders = [
-                "content-type": answer.contentType, "content-length": "\(answer.text.utf8.count)",
-                "x-content-type-options": "nosniff",
-            ]
-            if let weight = answer.weight { headers.set("x-load-balancing-endpoint-weight", "\(weight)") }
-            do {
-                try await response.respond(status: answer.status, headers: headers, body: .init(string: answer.text))
-            } catch {
-                response.reset()
-            }
-        }
+    func serve(_ port: UInt16, host: String? = nil, answer: @escaping @Sendable (String) -> PageServer.Page?) async {
+        let server = PageServer(at: [.tcp(host: host ?? self.host, port: Int(port))]) { path, _ in answer(path) }
+        await server.run(clock: self.clock, logger: self.logger)
     }
 }

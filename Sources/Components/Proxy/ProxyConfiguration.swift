@@ -19,8 +19,10 @@ package struct ProxyConfiguration: Sendable {
     package var localSlices: [DiscoveryV1.EndpointSlice] = []
     /// The port of `/healthz` and `/livez`, at all addresses; nil for none.
     package var healthPort: UInt16?
-    /// The port of `/metrics`, at 127.0.0.1; nil for none.
+    /// The port of `/metrics`, at `metricsAddress`; nil for none.
     package var metricsPort: UInt16?
+    /// The listen address of `/metrics`.
+    package var metricsAddress = "127.0.0.1"
 
     /// Describes a node.
     package init(nodeName: String, podRanges: [CIDR], nodePodRanges: [CIDR]) {

@@ -1,10 +1,15 @@
 internal import Core
+internal import Transport
 
 /// The proxy's health and metrics, in kube-proxy's terms. Pure.
 struct ProxyStatus: Sendable {
     /// The time that a change may wait for the kernel before the proxy is unhealthy.
     private static let syncTimeout = Duration.seconds(60)
-    private static let bounds = (0..<15).map { 0.001 * Double(1 << $0) }
+    private static let bounds = Histogram.bounds(from: 0.001, factor: 2, count: 15)
+    private static let programmingBounds: [Double] = {
+        let seconds = Array(1..<60) + Array(stride(from: 60, to: 120, by: 5)) + stride(from: 120, through: 300, by: 30)
+        return [0.25, 0.5] + seconds.map { Double($0) }
+    }()
 
     /// The changes to objects of one kind.
     struct Changes {
@@ -28,6 +33,7 @@ struct ProxyStatus: Sendable {
         all: Histogram(bounds: Self.bounds), full: Histogram(bounds: Self.bounds),
         partial: Histogram(bounds: Self.bounds)
     )
+    private var programming = Histogram(bounds: Self.programmingBounds)
 
     /// Records that a change is waiting to be synced to the kernel.
     mutating func didQueue(now: Instant, steady: Instant) {
@@ -44,6 +50,11 @@ struct ProxyStatus: Sendable {
         if isFull { self.durations.full.record(seconds) } else { self.durations.partial.record(seconds) }
     }
 
+    /// Records that the changes of pods and Services that were made at these times have reached the kernel.
+    mutating func didProgram(changesAt times: some Sequence<Instant>, now: Instant) {
+        for time in times { self.programming.record(now - time) }
+    }
+
     /// Records that no sync was needed after all.
     mutating func didFindNoChange() {
         self.waitingSince = nil
@@ -54,7 +65,7 @@ struct ProxyStatus: Sendable {
     }
 
     /// The answer of the health port; only `/healthz`, not `/livez`, fails for a node that is being deleted.
-    mutating func answer(_ path: String, now: Instant, steady: Instant) -> HealthCheckServers.Answer {
+    mutating func answer(_ path: String, now: Instant, steady: Instant) -> PageServer.Page {
         guard path == "/healthz" || path == "/livez" else { return .notFound }
         let isForBalancers = path == "/healthz"
         let status = self.isHealthy(at: steady) && (self.isNodeEligible || !isForBalancers) ? 200 : 503
@@ -65,18 +76,7 @@ struct ProxyStatus: Sendable {
         return .init(status: status, contentType: "application/json", text: text)
     }
 
-    /// The answer of the metrics port.
-    func metricsAnswer(_ path: String) -> HealthCheckServers.Answer {
-        switch path {
-        case "/metrics": .init(contentType: "text/plain; version=0.0.4; charset=utf-8", text: self.metrics)
-        case "/healthz": .init(text: "ok")
-        case "/proxyMode": .init(text: "nftables")
-        default: .notFound
-        }
-    }
-
-    private var metrics: String {
-        var writer = MetricsWriter()
+    func writeMetrics(to writer: inout MetricsWriter) {
         let prefix = "kubeproxy_sync_proxy_rules"
         for (name, kind, histogram) in [
             ("", "any", self.durations.all), ("_full", "a full", self.durations.full),
@@ -85,6 +85,11 @@ struct ProxyStatus: Sendable {
             let help = "Latency of \(kind) sync of the rules, in seconds."
             writer.add("kubeproxy_sync\(name)_proxy_rules_duration_seconds", help, [("", histogram)])
         }
+        writer.add(
+            "kubeproxy_network_programming_duration_seconds",
+            "Time from a change of a pod or a Service to its rules.",
+            [("", self.programming)]
+        )
         for (name, event, instant) in [("", "done", self.lastSynced), ("_queued", "queued", self.lastQueued)] {
             let seconds = Double(instant?.nanosecondsSinceEpoch ?? 0) / 1e9
             writer.add("\(prefix)_last\(name)_timestamp_seconds", .gauge, "Time of the last sync \(event).", seconds)
@@ -105,7 +110,6 @@ struct ProxyStatus: Sendable {
                 .map { (MetricsWriter.label("code", "\($0.key)"), $0.value) }
             writer.add("kubeproxy_proxy_\(name)_total", .counter, "Answers of /\(name) by HTTP status.", counts)
         }
-        return writer.text
     }
 
     /// A time as Go prints it, to the second.

@@ -1,9 +1,11 @@
 package import Core
 internal import KubernetesAPI
 package import KubernetesClient
+internal import Linux
 package import Logging
 internal import Logs
 internal import Synchronization
+internal import Transport
 internal import Wire
 
 /// Keeps the node's nftables table in sync with the Services and EndpointSlices.
@@ -20,6 +22,8 @@ package final class ServiceProxy: Sendable {
 
     private struct State {
         var changed: Set<ObjectKey> = []
+        /// The trigger times of the changed EndpointSlices.
+        var triggerTimes: [ObjectKey: Instant] = [:]
         var zone: String?
         var status = ProxyStatus()
     }
@@ -90,7 +94,7 @@ package final class ServiceProxy: Sendable {
             }
             if let port = self.configuration.metricsPort {
                 group.addPart("metrics") {
-                    await servers.serve(port, host: "127.0.0.1") { self.state.withLock(\.status).metricsAnswer($0) }
+                    await servers.serve(port, host: self.configuration.metricsAddress) { self.metricsPage(at: $0) }
                 }
             }
             group.addPart("rule sync") {
@@ -101,7 +105,23 @@ package final class ServiceProxy: Sendable {
         }
     }
 
+    private func metricsPage(at path: String) -> PageServer.Page {
+        switch path {
+        case "/healthz": return .init(text: "ok")
+        case "/proxyMode": return .init(text: "nftables")
+        case "/metrics":
+            var writer = MetricsWriter()
+            self.state.withLock(\.status).writeMetrics(to: &writer)
+            self.client.metrics.write(to: &writer)
+            writer.addBuildInfo()
+            writer.addProcess()
+            return .init(writer)
+        default: return .notFound
+        }
+    }
+
     private func watch(through informers: SharedInformers) throws -> Sources {
+        let start = self.clock.now()
         let sources = Sources(
             services: try informers.informer(),
             // No rule is made for the endpoints of a headless Service.
@@ -121,8 +141,13 @@ package final class ServiceProxy: Sendable {
         sources.slices.onChange { old, new in
             let keys = [old, new].compactMap { $0?.service }
             guard !keys.isEmpty else { return }
+            let trigger = new?.triggerTime
             self.queue { state in
                 state.changed.formUnion(keys)
+                // An older time tells how long the proxy was away, not how fast it is.
+                if let new, let trigger, trigger > start, trigger != old?.triggerTime {
+                    state.triggerTimes[ObjectKey(new.metadata)] = trigger
+                }
                 state.status.endpoints.total += 1
                 state.status.endpoints.pending += 1
             }
@@ -180,9 +205,9 @@ package final class ServiceProxy: Sendable {
     /// Brings the kernel up to date; returns false if nothing had changed.
     private func sync(_ kept: inout Kept, from sources: Sources, servers: HealthCheckServers) async throws -> Bool {
         let start = self.clock.steady()
-        var (changed, zone) = self.state.withLock { state in
-            defer { state.changed = [] }
-            return (state.changed, state.zone)
+        var (changed, zone, triggerTimes) = self.state.withLock { state in
+            defer { (state.changed, state.triggerTimes) = ([], [:]) }
+            return (state.changed, state.zone, state.triggerTimes)
         }
         let isNew = kept.maps == nil || kept.zone != zone
         let isWhole = kept.maps == nil || !kept.kernel.isKnown
@@ -214,7 +239,11 @@ package final class ServiceProxy: Sendable {
         let elements = maps.takeChanges(isWhole: isWhole)
         try await kept.kernel.put(maps.table, elements: elements)
         let duration = self.clock.steady() - start
-        self.state.withLock { $0.status.didSync(in: duration, isFull: isWhole, now: self.clock.now()) }
+        let now = self.clock.now()
+        self.state.withLock { state in
+            state.status.didSync(in: duration, isFull: isWhole, now: now)
+            state.status.didProgram(changesAt: triggerTimes.values, now: now)
+        }
         servers.update(maps.healthChecks)
         return true
     }
@@ -280,5 +309,15 @@ package final class ServiceProxy: Sendable {
             nodePodRanges: self.configuration.nodePodRanges,
             unfilteredFamilies: Set(self.families.filter { !KernelSettings.filterBridges(for: $0) })
         )
+    }
+}
+
+extension DiscoveryV1.EndpointSlice {
+    /// The time of the change of a pod or a Service that led to this version of the slice, if its controller says so.
+    fileprivate var triggerTime: Instant? {
+        let text = self.metadata.annotations[Self.triggerTimeAnnotation]
+        return text.flatMap { TimeText.decode($0) }.map {
+            Instant(nanosecondsSinceEpoch: Int64($0.nanoseconds)) + .seconds($0.seconds)
+        }
     }
 }

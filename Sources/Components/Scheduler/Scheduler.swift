@@ -51,12 +51,14 @@ package final class Scheduler: Sendable {
     private let recorders: [String: EventRecorder]
     private let wakeup = WakeupSignal()
     private let machine: Mutex<SchedulerMachine>
+    private let metrics: SchedulerMetrics
 
     /// A scheduler; nothing runs yet.
     package init(_ configuration: Configuration) {
         let (client, clock, logger) = (configuration.client, configuration.clock, configuration.logger)
         self.configuration = configuration
         self.machine = Mutex(SchedulerMachine(configuration.settings, seed: configuration.seed))
+        self.metrics = SchedulerMetrics(in: client.metrics)
         self.informers = SharedInformers(client: client, clock: clock, seed: configuration.seed, logger: logger)
         self.recorders = Dictionary(
             uniqueKeysWithValues: configuration.settings.profiles.keys.map {
@@ -85,6 +87,13 @@ package final class Scheduler: Sendable {
     }
 
     private func runLoops() async throws {
+        let (registry, name) = (self.configuration.client.metrics, "scheduler_pending_pods")
+        registry.collect(name) { writer in
+            let counts = self.machine.withLock { $0.queue.pendingCounts }
+            let values = counts.map { (MetricsWriter.label("queue", $0.queue), $0.count) }
+            writer.add(name, .gauge, "Pods that wait for a node, by queue.", values)
+        }
+        defer { registry.collect(name, nil) }
         try await withThrowingTaskGroup(of: Void.self) { group in
             group.addPart("informers") { try await self.informers.run() }
             for recorder in self.recorders.values { group.addPart("event recorder") { await recorder.run() } }
@@ -221,7 +230,7 @@ package final class Scheduler: Sendable {
             var steps = 0
             while !Task.isCancelled {
                 let now = self.configuration.clock.steady()
-                switch self.machine.withLock({ $0.step(now: now) }) {
+                switch self.step(now: now) {
                 case .wait(let until): await self.wakeup.wait(atMost: until - now, on: self.configuration.clock)
                 case .idle: await self.wakeup.wait()
                 case let step:
@@ -231,6 +240,26 @@ package final class Scheduler: Sendable {
             }
             group.cancelAll()
         }
+    }
+
+    private func step(now: Instant) -> SchedulerMachine.Step {
+        let (step, hasDecided) = self.machine.withLock { machine in
+            let before = machine.queue.attemptCount
+            let step = machine.step(now: now)
+            return (step, machine.queue.attemptCount > before)
+        }
+        if hasDecided { self.metrics.algorithmDurations.record(self.configuration.clock.steady() - now) }
+        return step
+    }
+
+    private func attempt(of pod: ScheduledPod) -> SchedulingQueue.Attempt? {
+        self.machine.withLock { $0.queue.attempt(of: pod.key) }
+    }
+
+    private func count(_ attempt: SchedulingQueue.Attempt?, of pod: ScheduledPod, as outcome: SchedulerMetrics.Outcome)
+    {
+        guard let attempt else { return }
+        self.metrics.count(attempt, as: outcome, profile: pod.profileName, now: self.configuration.clock.steady())
     }
 
     private func carryOut(_ step: SchedulerMachine.Step, _ extenders: Extenders) async {
@@ -247,13 +276,18 @@ package final class Scheduler: Sendable {
             let vetted = await extenders.vetted(diagnosis, for: pod)
             self.update { $0.extendersVetted(vetted, for: pod, now: $1) }
         case .preempt(let pod, let candidate, let outdone, let diagnosis):
+            self.metrics.countPreemption(victims: candidate.victims.count)
+            self.count(self.attempt(of: pod), of: pod, as: .unschedulable)
             let isDone = await self.preempt(candidate, for: pod, outdone: outdone)
             await self.report(pod, message: diagnosis.message, nominatedNode: isDone ? candidate.node : nil)
             guard isDone else { return self.update { $0.preemptionFailed(for: pod, now: $1) } }
             self.update { $0.didPreempt(for: pod, plugins: diagnosis.plugins, now: $1) }
         case .report(let pod, let message, let withdrawsNomination):
+            self.count(self.attempt(of: pod), of: pod, as: .unschedulable)
             await self.report(pod, message: message, nominatedNode: withdrawsNomination ? "" : nil)
-        case .reportError(let pod, let message): await self.report(pod, reason: "SchedulerError", message: message)
+        case .reportError(let pod, let message):
+            self.count(self.attempt(of: pod), of: pod, as: .error)
+            await self.report(pod, reason: "SchedulerError", message: message)
         case .wait, .idle: return
         }
     }
@@ -265,8 +299,11 @@ package final class Scheduler: Sendable {
     }
 
     private func bind(_ pod: ScheduledPod, to node: String, _ extenders: Extenders) async {
+        // The pod may leave the queue before the answer to its binding comes.
+        let attempt = self.attempt(of: pod)
         do {
             if try await !extenders.bind(pod, to: node) { try await self.createBinding(of: pod, to: node) }
+            self.count(attempt, of: pod, as: .scheduled)
             self.configuration.logger.succeeded(to: "bind pod", "\(pod.key)")
             let message = "Successfully assigned \(pod.key) to \(node)"
             self.recorder(for: pod)?.record(pod.pod, .normal, reason: "Scheduled", message: message)

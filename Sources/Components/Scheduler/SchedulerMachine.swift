@@ -34,7 +34,7 @@ struct SchedulerMachine: ~Copyable {
 
     private let settings: SchedulerSettings
     private let cluster = ClusterState()
-    private var queue: SchedulingQueue
+    private(set) var queue: SchedulingQueue
     private var preBindings = PreBindings()
     /// The pods that wait for the extenders, which see one pod at a time, as with kube-scheduler. The first is being
     /// processed; other pods are scheduled meanwhile.

@@ -51,7 +51,7 @@ package struct CgroupUsage: Hashable, Sendable {
     }
 
     /// Parses a file whose lines hold a name and a number. The result is empty if the file is missing.
-    private static func table(_ path: String) -> [Substring: UInt64] {
+    package static func table(_ path: String) -> [Substring: UInt64] {
         var result: [Substring: UInt64] = [:]
         for line in (Files.line(path) ?? "").split(separator: "\n") {
             let parts = line.split(separator: " ", maxSplits: 1)

@@ -64,6 +64,12 @@ package final class ControllerRunner<C: Controller>: Sendable {
         }
     }
 
+    /// The metrics of the controller's work queue.
+    package var statistics: WorkQueueStatistics {
+        let now = self.clock.now()
+        return self.queue.withLock { $0.statistics(now: now) }
+    }
+
     /// Works until cancelled.
     package func run() async {
         await self.informers.waitForSync()
@@ -92,8 +98,9 @@ package final class ControllerRunner<C: Controller>: Sendable {
 
     private func enqueue(_ keys: [C.Key]) {
         guard !keys.isEmpty else { return }
+        let now = self.clock.now()
         self.queue.withLock { queue in
-            for key in keys { queue.add(key) }
+            for key in keys { queue.add(key, now: now) }
         }
         self.loop.noteChange()
     }
@@ -213,7 +220,7 @@ package final class ControllerRunner<C: Controller>: Sendable {
             if failed { queue.addRateLimited(key, now: now) } else { queue.forget(key) }
             // If the clock was set back meanwhile, the requeue time may be years away.
             if let requeueAt { queue.add(key, at: now < decidedAt ? now : requeueAt) }
-            queue.finish(key)
+            queue.finish(key, now: now)
         }
         self.loop.noteChange()
     }

@@ -73,6 +73,20 @@ struct FlowControlTests {
                 #"apiserver_flowcontrol_rejected_requests_total{flow_schema="global-default","#
                 + #"priority_level="global-default",reason="time-out"} 1"#
             #expect(metrics.contains(line))
+            // The three seconds in the queue are not the server's own latency.
+            let labels =
+                #"component="apiserver",group="",resource="secrets",scope="cluster",subresource="",verb="LIST","#
+                + #"version="v1"}"#
+            try await eventually {
+                let metrics = try await server.send("GET", "/metrics").text
+                return metrics.contains(#"apiserver_request_terminations_total{code="429","# + labels + " 1")
+            }
+            let lines = try await server.send("GET", "/metrics").text.split(separator: "\n")
+            let sums = ["duration", "sli_duration"].compactMap { name in
+                lines.first { $0.hasPrefix("apiserver_request_\(name)_seconds_sum") && $0.contains("\"secrets\"") }
+                    .flatMap { Double($0.split(separator: " ")[1]) }
+            }
+            #expect(sums.count == 2 && sums[0] - sums[1] > 2, "\(sums)")
         }
     }
 

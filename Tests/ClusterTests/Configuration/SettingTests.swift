@@ -176,6 +176,7 @@ struct SettingTests {
         ("--kubelet-arg reserved-cpus=4000", "this machine has only the CPUs"),
         ("--proxy-healthz-port 10249", "the proxy's other endpoint"), ("--proxy-metrics-port 80", "of the ingress"),
         ("--proxy-metrics-port 99 --skip-phases addon/kube-proxy", "without the service proxy"),
+        ("--metrics-address all", "is not an IP address"),
         ("--audit-log-path /etc", "no file can be written there"),
         ("--election-timeout 400", "at least as 5 times"), ("--election-timeout 50001", "is above 50000"),
         ("--heartbeat-interval \(Int.max)", "at least as 5 times"),

@@ -162,7 +162,17 @@ struct SecurityPoint: Sendable, CustomTestStringConvertible {
     ]
 
     private static let nodes = [
-        Self(.controllers, "they serve nothing in plain text, and nothing to others", "closed 10251 10252 10257 10259"),
+        Self(
+            .controllers,
+            "they serve nothing in plain text, and nothing to others",
+            """
+            closed 10251 10252
+            for port in 10257 10259; do
+                until_true curl -skf https://127.0.0.1:$port/healthz; is 403 $(code https://127.0.0.1:$port/metrics)
+                is 7 $(curl -s -m 5 192.0.2.1:$port; echo $?)
+            done
+            """
+        ),
         Self(
             .controllers,
             "each has the rights of its own work",

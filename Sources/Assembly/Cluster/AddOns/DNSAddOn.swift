@@ -52,6 +52,7 @@ struct DNSAddOn: AddOn {
         )
         configuration.ignoredServers = node.options.dnsServiceAddresses
         configuration.nodeName = node.options.nodeName
+        configuration.metricsAddress = node.options.metrics.address
         // CoreDNS would get this file from the kubelet, as any pod does.
         if let path = node.options.value(of: "resolv-conf", for: .kubelet)?.nonEmpty {
             configuration.resolverPath = path

@@ -122,13 +122,15 @@ struct IngressAddOn: AddOn {
     }
 
     private static func runProxy(on node: NodeComponents) async throws {
-        try await IngressProxy(
+        var proxy = IngressProxy(
             nodeName: node.options.nodeName,
             process: Self.haproxy(node.options),
             client: try node.client(.proxy),
             clock: node.clock,
             logger: node.logger.of("ingress-proxy")
-        ).run(seed: .random(in: 0...UInt64.max))
+        )
+        proxy.metricsAddress = node.options.metrics.address
+        try await proxy.run(seed: .random(in: 0...UInt64.max))
     }
 
     /// The node's HAProxy, whether it runs or not.
@@ -146,7 +148,7 @@ struct IngressAddOn: AddOn {
         let own =
             [
                 22, options.securePort, options.storePort, options.storePeerPort, options.kubeletPort,
-                options.addOns.dns.port,
+                options.addOns.dns.port, MetricsListener.storePort, 9153,
             ] + [options.proxyPorts.health, options.proxyPorts.metrics].compactMap { $0.map(Int.init) }
         ports.reserved = own.map { $0...$0 } + [10_248...10_259, 30_000...32_767]
         return ports

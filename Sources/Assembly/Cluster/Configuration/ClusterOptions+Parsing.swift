@@ -26,6 +26,7 @@ extension ClusterOptions {
         try node.network.apply(to: &self)
         self.addOns = try node.addOns.addOns(in: self)
         self.proxyPorts = try node.proxy.ports(in: self)
+        self.metrics = try node.metrics.listener(in: self)
         try node.store.apply(to: &self)
         try node.runtime.apply(to: &self)
         self.marks = try node.marks.marks(isWorker: self.isWorker)

@@ -51,8 +51,10 @@ extension Setting {
             "kubelet-client-key", "kubelet-certificate-authority", "proxy-client-cert-file", "proxy-client-key-file",
             "requestheader-client-ca-file", "service-account-key-file", "service-account-signing-key-file",
         ].map(Component.apiServer.flag)
-            + ["root-ca-file", "cluster-signing-cert-file", "cluster-signing-key-file", "kubeconfig"]
-            .map(Component.controllerManager.flag)
+            + [
+                "root-ca-file", "cluster-signing-cert-file", "cluster-signing-key-file", "kubeconfig", "tls-cert-file",
+                "tls-private-key-file", "client-ca-file", "bind-address", "secure-port",
+            ].map(Component.controllerManager.flag)
             + [
                 "tls-cert-file", "tls-private-key-file", "client-ca-file", "cert-dir", "kubeconfig",
                 "bootstrap-kubeconfig", "root-dir", "cgroup-root",
@@ -114,6 +116,7 @@ extension Setting {
             [
                 ("proxy.healthzPort", "proxy-healthz-port", .number),
                 ("proxy.metricsPort", "proxy-metrics-port", .number),
+                ("metrics.address", "metrics-address", .text),
             ]
         )
         + Self.section(

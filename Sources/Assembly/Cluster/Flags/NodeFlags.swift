@@ -24,6 +24,7 @@ package struct NodeFlags: ParsableArguments {
     @OptionGroup(title: "Several nodes") var network: MultiNodeFlags
     @OptionGroup var addOns: AddOns.Flags
     @OptionGroup(title: "Service proxy") var proxy: ProxyPorts.Flags
+    @OptionGroup(title: "Metrics") var metrics: MetricsListener.Flags
     @OptionGroup(title: "Store") var store: StoreFlags
     @OptionGroup(title: "Container runtime") var runtime: RuntimeFlags
     @OptionGroup(title: "Admission") var admission: AdmissionFlags

@@ -6,6 +6,7 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Logging
 internal import Scheduler
+internal import Transport
 
 extension ControlPlaneNode {
     /// The components of the controllers' process, by name.
@@ -51,12 +52,9 @@ extension ControlPlaneNode {
             configuration.clientCAPEM = self.identity.authority.certificatePEM
             configuration.isOnlyControlPlane = self.isOnlyControlPlane
             configuration.sharesPodManifestPath = ManifestDirectory(self.options).hasStaticPods
-            return try Kubelet(
-                configuration: configuration,
-                client: self.client(.kubelet),
-                clock: self.clock,
-                logger: logger
-            )
+            let (client, certificate) = (try self.client(.kubelet), self.identity.certificate(.kubelet))
+            client.metrics.reportKubeletCertificate("client", clock: self.clock) { certificate.current.chainPEM }
+            return try Kubelet(configuration: configuration, client: client, clock: self.clock, logger: logger)
         }
     }
 
@@ -83,17 +81,15 @@ extension ControlPlaneNode {
 
     private func runControllerManager() async throws {
         let logger = self.logger.of("controller-manager")
+        let server = self.identity.clientConfiguration(.controllerManager)
         var configuration = ControllerManager.Configuration(
-            client: try self.client(.controllerManager),
+            client: try KubernetesClient(server, logger: logger),
             rootCAPEM: self.identity.authority.certificatePEM,
             clock: self.clock,
             seed: .random(in: 0...UInt64.max),
             logger: logger
         )
-        configuration.accountConnections = try HTTPAPITransport(
-            self.identity.clientConfiguration(.controllerManager).anonymous,
-            logger: logger
-        )
+        configuration.accountConnections = try HTTPAPITransport(server.anonymous, logger: logger)
         configuration.clusterCIDRs = self.options.podRanges
         configuration.features = self.options.features
         configuration.signingAuthority = self.identity.authority
@@ -106,7 +102,20 @@ extension ControlPlaneNode {
         configuration.additionalControllers += self.options.addOns.all.flatMap { $0.controllers(self.options) }
         configuration.leaderElectionIdentity = self.candidate
         configuration.isOnlyCandidate = self.isOnlyControlPlane
-        try await Self.campaign(logger, ControllerManager(configuration).run)
+        try await ComponentServer(client: configuration.client, clock: self.clock, logger: logger)
+            .serve(at: self.securePlace(port: ComponentServer.controllerManagerPort)) {
+                try await Self.campaign(logger, ControllerManager(configuration).run)
+            }
+    }
+
+    /// Returns the address of a `ComponentServer`, with the certificate for the node's name and addresses.
+    private func securePlace(port: Int) -> (address: HTTPEndpoint, tls: TLSServerConfiguration)? {
+        let tls = TLSServerConfiguration(
+            certificate: self.identity.certificate(.kubeletServer),
+            clientCAPEM: self.identity.authority.certificatePEM,
+            clientCertificates: .optional
+        )
+        return self.options.metrics.address.map { (.tcp(host: $0, port: port), tls) }
     }
 
     private func keepManifests() async throws {
@@ -131,6 +140,9 @@ extension ControlPlaneNode {
         configuration.settings.allocatesDevices = self.options.features.has(.dynamicResourceAllocation)
         configuration.leaderElectionIdentity = self.candidate
         configuration.isOnlyCandidate = self.isOnlyControlPlane
-        try await Self.campaign(configuration.logger) { try await Scheduler(configuration).run() }
+        try await ComponentServer(client: configuration.client, clock: self.clock, logger: configuration.logger)
+            .serve(at: self.securePlace(port: ComponentServer.schedulerPort)) {
+                try await Self.campaign(configuration.logger) { try await Scheduler(configuration).run() }
+            }
     }
 }

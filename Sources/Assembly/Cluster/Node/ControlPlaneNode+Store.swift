@@ -128,6 +128,9 @@ extension ControlPlaneNode {
             listen: hosts.map { .tcp(host: $0, port: self.options.storePort) },
             tls: self.storeServerTLS
         )
+        if let host = self.options.metrics.address {
+            configuration.listenForMetrics = [.tcp(host: host, port: MetricsListener.storePort)]
+        }
         configuration.name = self.options.nodeName
         configuration.advertisedURLs = hosts.suffix(1).map { "https://\($0.asURLHost):\(self.options.storePort)" }
         let server = try StoreServer(configuration, member: member, logger: self.logger.of("store"))

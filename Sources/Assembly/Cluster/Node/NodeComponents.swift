@@ -271,6 +271,7 @@ struct NodeComponents: Sendable {
         (configuration.healthPort, configuration.metricsPort) = (
             self.options.proxyPorts.health, self.options.proxyPorts.metrics
         )
+        configuration.metricsAddress = self.options.metrics.address ?? configuration.metricsAddress
         configuration.tableName = self.options.tableName
         if self.options.isMultiNode, self.options.addOns.dns.isEnabled {
             configuration.localSlices = [DNSObjects(options: self.options).slice]

@@ -38,7 +38,7 @@ struct PortPlan {
         // The proxy can do without its endpoints, so their ports are required only where the user has chosen them.
         for (flag, host, port) in [
             ("--proxy-healthz-port", options.anyAddress, options.proxyPorts.health),
-            ("--proxy-metrics-port", "127.0.0.1", options.proxyPorts.metrics),
+            ("--proxy-metrics-port", options.metrics.address ?? "127.0.0.1", options.proxyPorts.metrics),
         ] where options.givenFlags[flag] != nil {
             if let port { ports.append(Port(flag: flag, host: host, port: Int(port))) }
         }

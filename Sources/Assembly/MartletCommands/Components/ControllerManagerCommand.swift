@@ -21,6 +21,7 @@ struct ControllerManagerCommand: AsyncParsableCommand {
     @OptionGroup var nodeFlags: NodeLifecycleFlags
     @Option(help: "Run each controller under its own service account: true or false.")
     var useServiceAccountCredentials = false
+    @OptionGroup var serving: SecureServingFlags
     @OptionGroup var features: FeatureGateFlags
     @OptionGroup var logging: ComponentLoggingFlags
 
@@ -48,8 +49,10 @@ struct ControllerManagerCommand: AsyncParsableCommand {
         }
         configuration.leaderElectionIdentity = LeaderIdentity.make()
         let manager = ControllerManager(configuration)
+        let place = try self.serving.place(standardPort: ComponentServer.controllerManagerPort, files: files)
+        let metrics = ComponentServer(client: configuration.client, clock: configuration.clock, logger: logger)
         try await ComponentRun.supervised("controller-manager", logger: logger, following: files) {
-            try await manager.run()
+            try await metrics.serve(at: place) { try await manager.run() }
         }
     }
 }

@@ -14,6 +14,7 @@ struct SchedulerCommand: AsyncParsableCommand {
     var kubeconfig = ""
     @Option(help: "KubeSchedulerConfiguration file, with profiles and extenders.") var config = ""
     @Option(help: "Leader election among several schedulers: true or false.") var leaderElect: Bool?
+    @OptionGroup var serving: SecureServingFlags
     @OptionGroup var features: FeatureGateFlags
     @OptionGroup var logging: ComponentLoggingFlags
 
@@ -36,8 +37,10 @@ struct SchedulerCommand: AsyncParsableCommand {
         configuration.settings = settings
         configuration.settings.allocatesDevices = try self.features.gates().has(.dynamicResourceAllocation)
         if self.leaderElect ?? settings.electsLeader { configuration.leaderElectionIdentity = LeaderIdentity.make() }
+        let place = try self.serving.place(standardPort: ComponentServer.schedulerPort, files: files)
+        let server = ComponentServer(client: configuration.client, clock: configuration.clock, logger: logger)
         try await ComponentRun.supervised("scheduler", logger: logger, following: files) { [configuration] in
-            try await Scheduler(configuration).run()
+            try await server.serve(at: place) { try await Scheduler(configuration).run() }
         }
     }
 }

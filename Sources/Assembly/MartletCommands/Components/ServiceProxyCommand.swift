@@ -13,8 +13,9 @@ struct ServiceProxyCommand: AsyncParsableCommand {
     var clusterCidr = "10.244.0.0/16"
     @Option(help: "This node's pod CIDRs, separated by a comma.") var nodeCidr = "10.244.0.0/24"
     @Option(help: "Port of /healthz and /livez; 0 for none.") var healthzPort = ProxyConfiguration.standardPorts.health
-    @Option(help: "Port of /metrics at 127.0.0.1; 0 for none.")
+    @Option(help: "Port of /metrics at --metrics-address; 0 for none.")
     var metricsPort = ProxyConfiguration.standardPorts.metrics
+    @Option(help: "Listen address of /metrics.") var metricsAddress = "127.0.0.1"
     @Option(help: "The nftables table to manage.") var table = "martlet"
     @OptionGroup var logging: ComponentLoggingFlags
 
@@ -29,6 +30,7 @@ struct ServiceProxyCommand: AsyncParsableCommand {
         )
         configuration.healthPort = self.healthzPort == 0 ? nil : self.healthzPort
         configuration.metricsPort = self.metricsPort == 0 ? nil : self.metricsPort
+        configuration.metricsAddress = self.metricsAddress
         configuration.tableName = self.table
         let proxy = ServiceProxy(
             configuration: configuration,

@@ -16,6 +16,7 @@ struct StoreCommand: AsyncParsableCommand {
     @Option(help: "The member's name.") var name = "default"
     @Option(help: "Listen URLs for clients, separated by commas.") var listenClientUrls = "http://127.0.0.1:2379"
     @Option(help: "URLs advertised to clients; by default --listen-client-urls.") var advertiseClientUrls: String?
+    @Option(help: "Further http:// URLs for /metrics and the health checks alone.") var listenMetricsUrls = ""
     @Option(help: "Storage quota in bytes, above which writes are refused.") var quotaBackendBytes: Int?
     @Flag(help: "Restart as a single-member cluster from local data. For a lost cluster or a damaged log.")
     var forceNewCluster = false
@@ -33,6 +34,11 @@ struct StoreCommand: AsyncParsableCommand {
             listen: listen.map(\.endpoint),
             tls: try self.clientTLS.server(isNeeded: listen.contains(where: \.isSecure), files)
         )
+        configuration.listenForMetrics = try self.listenMetricsUrls.split(separator: ",").map { text in
+            let url = try HTTPURL(flag: String(text))
+            guard !url.isSecure else { throw ValidationError("--listen-metrics-urls: \(text) must be an http:// URL") }
+            return url.endpoint
+        }
         configuration.name = self.name
         configuration.advertisedURLs = self.advertiseClientUrls?.split(separator: ",").map(String.init) ?? urls
         var member = StoreMemberConfiguration(dataDirectory: self.dataDir)

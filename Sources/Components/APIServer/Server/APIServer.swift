@@ -67,11 +67,13 @@ package final class APIServer: Sendable {
         )
         let watchCaches = WatchCaches(store: store, clock: clock, logger: logger)
         let allocation = try Self.allocation(configuration, store)
+        let registry = MetricRegistry()
         let access = try Access(
             configuration: configuration,
             stored: stored,
             watchCaches: watchCaches,
-            servers: servers
+            servers: servers,
+            metrics: registry
         )
         self.access = access
         let files = try ReloadedFiles(configuration, encryption: encryption?.file)
@@ -108,7 +110,7 @@ package final class APIServer: Sendable {
         )
         self.service = service
         self.definitions = CustomResourceDefinitions(service)
-        let aggregator = Aggregator(service: service, remote: servers, configuration: configuration)
+        let aggregator = Aggregator(service: service, remote: servers, configuration: configuration, metrics: registry)
         self.aggregator = aggregator
         self.kubelets = KubeletConnections(tls: configuration.kubeletClient, logger: logger)
         self.usage = UsageCollector(stored: stored, kubelets: self.kubelets, clock: clock, logger: logger)
@@ -148,7 +150,7 @@ package final class APIServer: Sendable {
         self.flow = flow
         let counts = ObjectCounts(stored)
         self.counts = counts
-        let metrics = RequestMetrics(catalog: catalog)
+        let metrics = RequestMetrics(catalog: catalog, in: registry)
         let router = APIRouter(
             gate: self.gate,
             authenticator: access.authenticator,
@@ -186,7 +188,14 @@ package final class APIServer: Sendable {
                 services: aggregator?.services,
                 version: ServerVersion()
             ),
-            metrics: MetricsEndpoint(requests: metrics, counts: counts, flow: flow, audit: audit, files: files)
+            metrics: MetricsEndpoint(
+                registry: registry,
+                requests: metrics,
+                counts: counts,
+                flow: flow,
+                audit: audit,
+                files: files
+            )
         )
         self.server = try HTTPServer(
             addresses: configuration.addresses,

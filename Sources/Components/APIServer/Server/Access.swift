@@ -21,7 +21,8 @@ struct Access: Sendable {
         configuration: APIServer.Configuration,
         stored: StoredObjects,
         watchCaches: WatchCaches,
-        servers: RemoteServers
+        servers: RemoteServers,
+        metrics: MetricRegistry
     ) throws {
         self.servers = servers
         self.modes = configuration.authorizationModes
@@ -53,7 +54,8 @@ struct Access: Sendable {
             },
             proxy: try configuration.proxyAuthentication.map { try ProxyAuthenticator($0) },
             tokens: try Self.tokens(configuration, stored: stored, issuers: self.issuers, servers: servers),
-            anonymousPaths: configuration.anonymousPaths
+            anonymousPaths: configuration.anonymousPaths,
+            expiries: Authenticator.expiries(in: metrics)
         )
     }
 

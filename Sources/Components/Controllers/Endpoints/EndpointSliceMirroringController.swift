@@ -17,7 +17,7 @@ package struct EndpointSliceMirroringController: Controller {
     private static let leaderAnnotation = "control-plane.alpha.kubernetes.io/leader"
     /// The annotations that describe the Endpoints object itself, and are not copied.
     private static let notMirrored = [
-        "endpoints.kubernetes.io/last-change-trigger-time", "kubectl.kubernetes.io/last-applied-configuration",
+        DiscoveryV1.EndpointSlice.triggerTimeAnnotation, "kubectl.kubernetes.io/last-applied-configuration",
     ]
 
     /// The addresses of one slice: those of one IP family with the same ports.

@@ -22,6 +22,8 @@ struct PodEndpoint: Hashable {
     var isReady: Bool
     /// True if the pod is ready, even if it is terminating.
     var isServing: Bool
+    /// The time at which `isServing` last changed, if the pod says so.
+    var servingChangedAt: Instant?
     var isTerminating: Bool
     /// The pod's own name below a headless service.
     var hostname: String?
@@ -39,6 +41,7 @@ struct PodEndpoint: Hashable {
         if self.ports.isEmpty, !service.spec.ports.isEmpty { return nil }
         self.isTerminating = pod.metadata.deletionTimestamp != nil
         self.isServing = pod.isReady
+        if let time = pod.condition(.ready)?.lastTransitionTime, !time.isUnset { self.servingChangedAt = time.instant }
         self.isReady = service.spec.publishNotReadyAddresses || (pod.isReady && !self.isTerminating)
         let isNamed = !pod.spec.hostname.isEmpty && pod.spec.subdomain == service.metadata.name
         self.hostname = isNamed ? pod.spec.hostname : nil

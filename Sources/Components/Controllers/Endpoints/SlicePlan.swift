@@ -80,7 +80,17 @@ struct SlicePlan {
         slice.addressType = self.addressType
         slice.ports = ports.map(\.inSlice)
         slice.endpoints = endpoints.map(self.endpoint)
+        if let present, let time = Self.triggerTime(of: endpoints, after: present) {
+            slice.metadata.annotations[DiscoveryV1.EndpointSlice.triggerTimeAnnotation] =
+                TimeText.encode(seconds: time.secondsSinceEpoch)
+        }
         return slice
+    }
+
+    /// Returns the time of the earliest change of a pod's readiness that a slice does not show yet.
+    private static func triggerTime(of endpoints: [PodEndpoint], after slice: DiscoveryV1.EndpointSlice) -> Instant? {
+        let serving = Set(slice.endpoints.filter { $0.conditions.serving == true }.compactMap { $0.targetRef?.uid })
+        return endpoints.filter { $0.isServing != serving.contains($0.target.uid) }.compactMap(\.servingChangedAt).min()
     }
 
     private func endpoint(_ endpoint: PodEndpoint) -> DiscoveryV1.Endpoint {

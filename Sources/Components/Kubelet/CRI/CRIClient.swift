@@ -8,8 +8,10 @@ struct CRIClient: Sendable {
     private let rpc: GRPCClient
     /// Timeout of every CRI call except pulls and stops.
     private let timeout: Duration
+    private let metrics: CRIMetrics
 
-    init(_ rpc: GRPCClient, timeout: Duration = .seconds(120)) {
+    init(_ rpc: GRPCClient, timeout: Duration = .seconds(120), metrics: MetricRegistry = MetricRegistry()) {
+        self.metrics = CRIMetrics(in: metrics)
         self.rpc = rpc
         self.timeout = timeout
     }
@@ -19,9 +21,13 @@ struct CRIClient: Sendable {
         _ request: Request,
         timeout: Duration? = nil
     ) async throws(CRIError) -> Response {
+        let start = ContinuousClock.now
+        var hasFailed = false
+        defer { self.metrics.count(method.name, duration: ContinuousClock.now - start, hasFailed: hasFailed) }
         do {
             return try await self.rpc.call(method, request, timeout: timeout ?? self.timeout)
         } catch {
+            hasFailed = !Task.isCancelled
             throw CRIError(error)
         }
     }
@@ -156,6 +162,15 @@ struct CRIClient: Sendable {
             CRI.RuntimeService.containerStatus,
             CRI.ContainerStatusRequest { $0.containerId = id }
         ).status
+    }
+
+    /// Returns the runtime's own description of a container, a JSON document; nil if it has none.
+    func containerInfo(_ id: String) async throws(CRIError) -> String? {
+        let request = CRI.ContainerStatusRequest {
+            $0.containerId = id
+            $0.verbose = true
+        }
+        return try await self.call(CRI.RuntimeService.containerStatus, request).info["info"]
     }
 
     /// Lists the containers that have the given labels; all containers by default.

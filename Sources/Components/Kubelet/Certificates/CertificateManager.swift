@@ -1,5 +1,6 @@
 internal import Core
 internal import Identity
+internal import KubernetesClient
 internal import Logging
 internal import Logs
 internal import Synchronization
@@ -53,6 +54,14 @@ final class CertificateManager: Sendable {
 
     /// Rotates until cancelled.
     func run() async {
+        let (registry, isClient) = (self.requester.client.metrics, self.plan.signer == .client)
+        registry.reportKubeletCertificate(isClient ? "client" : "server", clock: self.clock) { [weak self] in
+            self?.current?.certificatePEM
+        }
+        let failures = registry.counter(
+            "kubelet_\(isClient ? "certificate_manager_client" : "server")_expiration_renew_errors",
+            help: "Failed attempts to renew the certificate."
+        )
         var deadline = self.deadline()
         var pause = Self.pause.first
         while !Task.isCancelled {
@@ -72,6 +81,7 @@ final class CertificateManager: Sendable {
                 self.logger.succeeded(to: "request certificate", self.plan.signer.rawValue)
             } catch {
                 guard !Task.isCancelled else { return }
+                failures.add()
                 self.logger.failed(to: "request certificate", self.plan.signer.rawValue, cause: error, patience: .zero)
                 try? await self.clock.sleep(for: pause)
                 pause = min(pause * 2, Self.pause.max)

@@ -11,6 +11,8 @@ final class PodCgroups: Sendable {
     private let machine: MachineFacts
     private let writer: any CgroupWriter
     private let logger: Logger
+    /// The times of the operations on pods' cgroups, by their type.
+    private let durations: Metric<Histogram>
     /// The milli-CPUs that burstable pods ask for, by their uids.
     private let demands = Mutex<[String: Int64]>([:])
     /// Serializes writes to the QoS cgroups, so that the last write has the current value.
@@ -20,12 +22,19 @@ final class PodCgroups: Sendable {
         _ configuration: Kubelet.Configuration,
         machine: MachineFacts,
         writer: any CgroupWriter,
-        logger: Logger
+        logger: Logger,
+        metrics: MetricRegistry = MetricRegistry()
     ) {
         self.configuration = configuration
         self.machine = machine
         self.writer = writer
         self.logger = logger
+        self.durations = metrics.histogram(
+            "kubelet_cgroup_manager_duration_seconds",
+            help: "Time of an operation on a pod's cgroup.",
+            labels: ["operation_type"],
+            bounds: Histogram.standardBounds
+        )
     }
 
     /// The group of all pods.
@@ -92,7 +101,8 @@ final class PodCgroups: Sendable {
         let group = CgroupName.pod(pod, self.configuration)
         guard await !self.writer.exists(group) else { return }
         do {
-            try await self.writer.set(.pod(pod, self.configuration, pageSizes: self.pageSizes), of: group)
+            let settings = CgroupSettings.pod(pod, self.configuration, pageSizes: self.pageSizes)
+            try await self.durations.time(for: ["create"]) { try await self.writer.set(settings, of: group) }
         } catch {
             throw OperationError("failed to create container for \(group) : \(error)")
         }
@@ -108,7 +118,7 @@ final class PodCgroups: Sendable {
         if settings.memoryBytes != nil { loose.memoryBytes = .max }
         try await self.writer.set(loose, of: group)
         try await update()
-        try await self.writer.set(settings, of: group)
+        try await self.durations.time(for: ["update"]) { try await self.writer.set(settings, of: group) }
         await self.admit(pod)
     }
 
@@ -129,7 +139,7 @@ final class PodCgroups: Sendable {
 
     private func remove(_ group: CgroupName) async {
         do {
-            try await self.writer.remove(group)
+            try await self.durations.time(for: ["destroy"]) { try await self.writer.remove(group) }
         } catch {
             self.logger.warning(
                 "failed to remove pod cgroup",

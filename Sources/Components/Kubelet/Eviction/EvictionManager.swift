@@ -112,6 +112,7 @@ struct EvictionManager: Sendable {
                 victim.spec.terminationGracePeriodSeconds ?? .max
             )
         )
+        self.context.counters.evictions.add(to: [shortage.threshold.signal.rawValue])
         self.evict(victim, message, grace: shortage.threshold.isHard ? Self.immediateGrace : soft)
         return uid
     }

@@ -1,146 +1,179 @@
 internal import Core
 internal import KubernetesAPI
+internal import Linux
 internal import Wire
 
-/// `/metrics/cadvisor`: the runtime's stats of containers and pods, under cAdvisor's metric names.
+/// `/metrics/cadvisor`: the usage of running containers and of their pods, under cAdvisor's metric names. The runtime
+/// tells what CRI's stats hold, and the rest is read from the kernel.
 struct ContainerMetrics {
-    /// The stats of one container, or of a pod (with an empty container name).
-    private struct Reading {
+    /// The usage of one container, or of a pod (with an empty container name).
+    private struct Reading: Sendable {
         var labels: String
+        var cgroup: String?
         var cpuNanoseconds: UInt64
         var usage: UInt64
         var workingSet: UInt64
         var residentSet: UInt64
         var diskBytes: UInt64?
-        var inodes: UInt64?
+        var createdNanoseconds: Int64?
+        var details: CgroupDetails?
         /// Only pods have interfaces.
-        var network: [CRI.NetworkInterfaceUsage] = []
+        var network: [NetworkCounters] = []
     }
 
-    let context: KubeletContext
+    /// A pod that has a running container.
+    private struct RunningPod: Sendable {
+        var labels: String
+        var cgroup: String
+        /// A process in the pod's network namespace; nil if that is the host's.
+        var pid: Int64?
+    }
 
-    func text() async -> String {
-        let readings = await self.readings()
-        var writer = MetricsWriter()
-        writer.add(
-            "container_cpu_usage_seconds_total",
-            .counter,
-            "CPU time, in seconds.",
-            readings.map { ($0.labels + ",cpu=\"total\"", Double($0.cpuNanoseconds) / 1e9) }
-        )
-        writer.add(
-            "container_memory_usage_bytes",
-            .gauge,
-            "Memory in use, of whatever kind.",
-            readings.map { ($0.labels, $0.usage) }
-        )
-        writer.add(
-            "container_memory_working_set_bytes",
-            .gauge,
-            "The working set.",
-            readings.map { ($0.labels, $0.workingSet) }
-        )
-        writer.add(
-            "container_memory_rss",
-            .gauge,
-            "RSS, in bytes.",
-            readings.map { ($0.labels, $0.residentSet) }
-        )
-        writer.add(
-            "container_fs_usage_bytes",
-            .gauge,
-            "Bytes of the writable layer.",
-            readings.compactMap { reading in reading.diskBytes.map { (reading.labels, $0) } }
-        )
-        writer.add(
-            "container_fs_inodes_total",
-            .gauge,
-            "Inodes of the writable layer.",
-            readings.compactMap { reading in reading.inodes.map { (reading.labels, $0) } }
-        )
-        self.add(readings, verb: "receive", went: "came in", bytes: \.rxBytes, errors: \.rxErrors, to: &writer)
-        self.add(readings, verb: "transmit", went: "went out", bytes: \.txBytes, errors: \.txErrors, to: &writer)
-        writer.add(
-            "container_last_seen",
-            .gauge,
-            "Sample time, in Unix seconds.",
-            readings.map { ($0.labels, self.context.clock.now().secondsSinceEpoch) }
-        )
+    let provider: StatsProvider
+    let pods: [CoreV1.Pod]
+
+    private var context: KubeletContext { self.provider.context }
+
+    func add(to writer: inout MetricsWriter) async {
+        let readings = try? await self.readings()
+        let help = "1 if the usage of containers could not be read."
+        writer.add("container_scrape_error", .gauge, help, readings == nil ? 1 : 0)
+        self.addUsage(readings ?? [], to: &writer)
+        Self.addDisks(readings ?? [], to: &writer)
+        Self.addNetwork(readings ?? [], to: &writer)
         writer.add("machine_cpu_cores", .gauge, "CPU cores of the machine.", self.context.node.cpuCores)
         writer.add("machine_memory_bytes", .gauge, "Memory of the machine.", self.context.node.memoryBytes)
-        return writer.text
     }
 
-    private func add(
-        _ readings: [Reading],
-        verb: String,
-        went: String,
-        bytes: @escaping (CRI.NetworkInterfaceUsage) -> CRI.UInt64Value,
-        errors: @escaping (CRI.NetworkInterfaceUsage) -> CRI.UInt64Value,
-        to writer: inout MetricsWriter
-    ) {
-        let parts = [("bytes", "Bytes that \(went).", bytes), ("errors", "Errors with what \(went).", errors)]
-        for (part, help, number) in parts {
-            let values = readings.flatMap { reading in
-                reading.network.map { interface in
-                    (reading.labels + "," + MetricsWriter.label("interface", interface.name), number(interface).value)
-                }
+    // MARK: Writing
+
+    private func addUsage(_ readings: [Reading], to writer: inout MetricsWriter) {
+        func add<Value: MetricsWriter.Number>(_ name: String, _ help: String, value: (Reading) -> Value?) {
+            let values = readings.compactMap { reading in value(reading).map { (reading.labels, $0) } }
+            writer.add("container_" + name, name.hasSuffix("_total") ? .counter : .gauge, help, values)
+        }
+        let times = readings.map { ($0.labels + ",cpu=\"total\"", Double($0.cpuNanoseconds) / 1e9) }
+        writer.add("container_cpu_usage_seconds_total", .counter, "CPU time, in seconds.", times)
+        add("cpu_cfs_periods_total", "Periods in which the CPU limit applied.") { $0.details?.periods }
+        add("cpu_cfs_throttled_periods_total", "Periods with throttling.") { $0.details?.throttledPeriods }
+        add("cpu_cfs_throttled_seconds_total", "Time of throttling.") { $0.details?.throttledSeconds }
+        add("fs_usage_bytes", "Bytes of the writable layer.") { $0.diskBytes }
+        let now = self.context.clock.now().secondsSinceEpoch
+        add("last_seen", "Sample time, in Unix seconds.") { _ in now }
+        add("memory_cache", "Page cache, in bytes.") { $0.details?.cacheBytes }
+        add("memory_rss", "RSS, in bytes.") { $0.residentSet }
+        add("memory_swap", "Swap space in use, in bytes.") { $0.details?.swapBytes }
+        add("memory_usage_bytes", "Memory in use, of whatever kind.") { $0.usage }
+        add("memory_working_set_bytes", "The working set.") { $0.workingSet }
+        add("spec_cpu_period", "Period of the CPU limit, in microseconds.") { $0.details?.periodMicroseconds }
+        add("spec_cpu_quota", "CPU time in each period, in microseconds.") { $0.details?.quotaMicroseconds }
+        add("spec_cpu_shares", "CPU shares.") { $0.details?.shares }
+        add("spec_memory_limit_bytes", "The memory limit, or 0.") { $0.details?.memoryLimitBytes }
+        add("start_time_seconds", "Start time, in Unix seconds.") { $0.createdNanoseconds.map { $0 / 1_000_000_000 } }
+        add("threads", "Threads.") { $0.details?.threads }
+    }
+
+    private static func addDisks(_ readings: [Reading], to writer: inout MetricsWriter) {
+        var devices: [String: String] = [:]
+        var disks: [(labels: String, disk: CgroupDetails.Disk)] = []
+        for reading in readings {
+            for (number, disk) in reading.details?.disks ?? [:] {
+                let device = devices[number] ?? MetricsWriter.label("device", Self.path(ofDevice: number))
+                devices[number] = device
+                disks.append((reading.labels + "," + device, disk))
             }
-            writer.add("container_network_\(verb)_\(part)_total", .counter, help, values)
+        }
+        func add(_ name: String, _ help: String, value: (CgroupDetails.Disk) -> UInt64) {
+            writer.add("container_fs_\(name)_total", .counter, help, disks.map { ($0.labels, value($0.disk)) })
+        }
+        add("reads_bytes", "Bytes read.") { $0.readBytes }
+        add("reads", "Completed reads.") { $0.reads }
+        add("writes_bytes", "Bytes written.") { $0.writtenBytes }
+        add("writes", "Completed writes.") { $0.writes }
+    }
+
+    private static func path(ofDevice number: String) -> String {
+        Files.linkTarget("/sys/dev/block/\(number)")?.split(separator: "/").last.map { "/dev/\($0)" } ?? number
+    }
+
+    private static func addNetwork(_ readings: [Reading], to writer: inout MetricsWriter) {
+        let interfaces = readings.flatMap { reading in
+            reading.network.map { (reading.labels + "," + MetricsWriter.label("interface", $0.name), $0) }
+        }
+        for verb in ["receive", "transmit"] {
+            func add(_ name: String, _ help: String, value: (NetworkCounters.Direction) -> UInt64) {
+                let values = interfaces.map { ($0.0, value(verb == "receive" ? $0.1.received : $0.1.sent)) }
+                writer.add("container_network_\(verb)_\(name)_total", .counter, help, values)
+            }
+            add("bytes", "Bytes.") { $0.bytes }
+            add("errors", "Errors.") { $0.errors }
+            add("packets_dropped", "Packets that were dropped.") { $0.drops }
+            add("packets", "Packets.") { $0.packets }
         }
     }
 
-    private func readings() async -> [Reading] {
-        let containers = (try? await self.context.cri.listContainers()) ?? []
-        let images = Dictionary(containers.map { ($0.id, $0.image.image) }) { first, _ in first }
-        let ofContainers = ((try? await self.context.cri.listContainerStats()) ?? []).map { stats in
-            let labels = stats.attributes.labels
-            return Reading(
-                labels: Self.labels(
-                    container: stats.attributes.metadata.name,
-                    id: stats.attributes.id,
-                    image: images[stats.attributes.id] ?? "",
-                    namespace: labels[KubernetesLabel.podNamespace] ?? "",
-                    pod: labels[KubernetesLabel.podName] ?? ""
-                ),
-                cpuNanoseconds: stats.cpu.usageCoreNanoSeconds.value,
-                usage: stats.memory.usageBytes.value,
-                workingSet: stats.memory.workingSetBytes.value,
-                residentSet: stats.memory.rssBytes.value,
-                diskBytes: stats.writableLayer.usedBytes.value,
-                inodes: stats.writableLayer.inodesUsed.value
+    // MARK: Reading
+
+    private func readings() async throws -> [Reading] {
+        let running = try await self.context.cri.listContainers().filter { $0.state == .containerRunning }
+        let containers = Dictionary(running.map { ($0.id, $0) }) { first, _ in first }
+        let places = await self.provider.processes.places(
+            of: running.map { ($0.id, $0.labels[KubernetesLabel.podUID] ?? "") },
+            cri: self.context.cri
+        )
+        let onHostNetwork = Set(self.pods.filter { $0.spec.hostNetwork }.map { $0.metadata.uid })
+        var (readings, pods) = ([Reading](), [String: RunningPod]())
+        for stats in try await self.context.cri.listContainerStats() {
+            guard let container = containers[stats.attributes.id] else { continue }
+            let (place, labels) = (places[container.id], container.labels)
+            let owner = MetricsWriter.labels([
+                "namespace": labels[KubernetesLabel.podNamespace] ?? "", "pod": labels[KubernetesLabel.podName] ?? "",
+            ])
+            let own = MetricsWriter.labels([
+                "container": container.metadata.name, "id": place?.cgroup ?? container.id,
+                "image": container.image.image, "name": container.id,
+            ])
+            readings.append(
+                Reading(
+                    labels: own + "," + owner,
+                    cgroup: place?.cgroup,
+                    cpuNanoseconds: stats.cpu.usageCoreNanoSeconds.value,
+                    usage: stats.memory.usageBytes.value,
+                    workingSet: stats.memory.workingSetBytes.value,
+                    residentSet: stats.memory.rssBytes.value,
+                    diskBytes: stats.writableLayer.usedBytes.value,
+                    createdNanoseconds: container.createdAt
+                )
+            )
+            guard let place, let cgroup = place.podCgroup, let uid = labels[KubernetesLabel.podUID] else { continue }
+            pods[uid] = RunningPod(
+                labels: MetricsWriter.labels(["container": "", "id": cgroup, "image": "", "name": ""]) + "," + owner,
+                cgroup: cgroup,
+                pid: onHostNetwork.contains(uid) ? nil : place.pid
             )
         }
-        let ofPods = ((try? await self.context.cri.listPodSandboxStats()) ?? []).map { stats in
-            Reading(
-                labels: Self.labels(
-                    container: "",
-                    id: stats.attributes.id,
-                    image: "",
-                    namespace: stats.attributes.metadata.namespace,
-                    pod: stats.attributes.metadata.name
-                ),
-                cpuNanoseconds: stats.linux.cpu.usageCoreNanoSeconds.value,
-                usage: stats.linux.memory.usageBytes.value,
-                workingSet: stats.linux.memory.workingSetBytes.value,
-                residentSet: stats.linux.memory.rssBytes.value,
-                network: ([stats.linux.network.defaultInterface] + stats.linux.network.interfaces)
-                    .filter { !$0.name.isEmpty }
-            )
+        return try await FileThreads.run { [readings, pods, system = self.context.system] in
+            let layout = CgroupLayout(try system.mountTable())
+            return (readings + pods.values.map { Self.reading(of: $0, layout: layout) }).map { reading in
+                var reading = reading
+                reading.details = reading.cgroup.map { CgroupDetails(group: $0, layout: layout) }
+                return reading
+            }
         }
-        return ofContainers + ofPods
     }
 
-    private static func labels(
-        container: String,
-        id: String,
-        image: String,
-        namespace: String,
-        pod: String
-    ) -> String {
-        MetricsWriter.labels([
-            "container": container, "id": id, "image": image, "name": container.isEmpty ? "" : id,
-            "namespace": namespace, "pod": pod,
-        ])
+    /// Reads a pod's usage. Blocking.
+    private static func reading(of pod: RunningPod, layout: CgroupLayout) -> Reading {
+        let usage = CgroupUsage(group: pod.cgroup, layout: layout)
+        let interfaces = pod.pid.flatMap { Files.line("/proc/\($0)/net/dev") } ?? ""
+        return Reading(
+            labels: pod.labels,
+            cgroup: pod.cgroup,
+            cpuNanoseconds: usage.cpuNanoseconds,
+            usage: usage.memoryBytes,
+            workingSet: usage.workingSetBytes,
+            residentSet: usage.anonymousBytes,
+            network: NetworkCounters.all(interfaces).filter { $0.name != "lo" }
+        )
     }
 }

@@ -1,44 +1,69 @@
-internal import Synchronization
+internal import Core
 
-/// The kubelet's metric counters since it started. State: `Mutex`.
-final class KubeletCounters: Sendable {
-    /// The labels of a probe counter: the container, the probe type and the result.
-    struct Probe: Hashable, Sendable {
-        var podUID: String
-        var pod: String
-        var namespace: String
-        var container: String
-        var kind: ProbeKind
-        var result: String
+/// The metrics that the kubelet's parts update as they work. `KubeletMetrics` adds those that are read during a scrape.
+struct KubeletCounters: Sendable {
+    /// The page `/metrics/probes`.
+    let probeRegistry = MetricRegistry()
+    /// The page `/metrics/slis`.
+    let health = HealthMetrics()
+    /// By container, namespace, pod name, pod UID, probe type and result.
+    let probes: Metric<Int>
+    /// By whether they are long-running, method, the path's first segment and server type.
+    let requests: Metric<Int>
+    /// By signal.
+    let evictions: Metric<Int>
+    let podStarts: Metric<Histogram>
+    /// By operation type.
+    let podOperations: Metric<Histogram>
+    let relistDurations: Metric<Histogram>
+    let relistIntervals: Metric<Histogram>
+    /// By whether the volume is migrated, operation, status and plugin.
+    let storageOperations: Metric<Histogram>
+
+    init(in registry: MetricRegistry) {
+        self.probes = self.probeRegistry.counter(
+            "prober_probe_total",
+            help: "Container probes, by result.",
+            labels: ["container", "namespace", "pod", "pod_uid", "probe_type", "result"]
+        )
+        self.requests = registry.counter(
+            "kubelet_http_requests_total",
+            help: "Requests to the kubelet's server.",
+            labels: ["long_running", "method", "path", "server_type"]
+        )
+        self.evictions = registry.counter("kubelet_evictions", help: "Evicted pods.", labels: ["eviction_signal"])
+        let minutes: [Double] = [1, 2, 3, 4, 5, 6, 8, 10, 15, 20, 30, 45, 60]
+        self.podStarts = registry.histogram(
+            "kubelet_pod_start_duration_seconds",
+            help: "Time from the first sight of a pod until it runs.",
+            bounds: [0.5, 1, 2, 3, 4, 5, 6, 8, 10, 20, 30, 45] + minutes.map { $0 * 60 }
+        )
+        self.podOperations = registry.histogram(
+            "kubelet_pod_worker_duration_seconds",
+            help: "Time of one step in creating, updating or inspecting a pod.",
+            labels: ["operation_type"],
+            bounds: Histogram.standardBounds
+        )
+        self.relistDurations = registry.histogram(
+            "kubelet_pleg_relist_duration_seconds",
+            help: "Time to list the runtime's pods and containers.",
+            bounds: Histogram.standardBounds
+        )
+        self.relistIntervals = registry.histogram(
+            "kubelet_pleg_relist_interval_seconds",
+            help: "Time between two such lists.",
+            bounds: Histogram.standardBounds
+        )
+        self.storageOperations = registry.histogram(
+            "storage_operation_duration_seconds",
+            help: "Time to mount a CSI volume.",
+            labels: ["migrated", "operation_name", "status", "volume_plugin"],
+            bounds: [0.1, 0.25, 0.5, 1, 2.5, 5, 10, 15, 25, 50, 120, 300, 600]
+        )
     }
-
-    /// The labels of a counter of requests to the kubelet's server.
-    struct Request: Hashable, Sendable {
-        var method: String
-        /// The first path segment only, which keeps the number of series small.
-        var path: String
-        var isLongRunning: Bool
-    }
-
-    private struct State {
-        var probes: [Probe: Int] = [:]
-        var requests: [Request: Int] = [:]
-    }
-
-    private let state = Mutex(State())
-
-    func count(_ probe: Probe) { self.state.withLock { $0.probes[probe, default: 0] += 1 } }
-
-    func count(_ request: Request) { self.state.withLock { $0.requests[request, default: 0] += 1 } }
-
-    var requests: [Request: Int] { self.state.withLock { $0.requests } }
-
-    var probes: [Probe: Int] { self.state.withLock { $0.probes } }
 
     /// Drops the probe counters of a pod that is gone.
-    func forget(podUID: String) {
-        self.state.withLock { state in state.probes = state.probes.filter { $0.key.podUID != podUID } }
-    }
+    func forget(podUID: String) { self.probes.removeAll { labels, _ in labels[3] == podUID } }
 }
 
 extension ProbeOutcome {
@@ -48,6 +73,18 @@ extension ProbeOutcome {
         case .success: "successful"
         case .failure: "failed"
         case .error: "unknown"
+        }
+    }
+}
+
+extension PodAction {
+    /// The `operation_type` under which the action is timed; nil if its time is mostly that of the pod's own programs.
+    var metricOperation: String? {
+        switch self {
+        case .runSandbox, .pullImage, .startContainer: "create"
+        case .mountVolumes, .applyResources: "update"
+        case .observe: "sync"
+        default: nil
         }
     }
 }

@@ -11,33 +11,29 @@ struct KubeletMetrics {
 
     /// Returns the metrics for a path below `/metrics`; nil for an unknown path.
     func text(_ path: ArraySlice<String>) async -> String? {
+        var writer = MetricsWriter()
         switch path {
-        case []: await self.own()
-        case ["resource"]: await ResourceMetrics(context: self.context).text()
-        case ["cadvisor"]: await ContainerMetrics(context: self.context).text()
-        case ["probes"]: self.probes()
-        default: nil
+        case []: await self.addOwn(to: &writer)
+        case ["resource"]: return await ResourceMetrics(context: self.context).text()
+        case ["cadvisor"]: await ContainerMetrics(provider: self.provider, pods: self.pods.pods).add(to: &writer)
+        case ["probes"]: self.context.counters.probeRegistry.write(to: &writer)
+        case ["slis"]: writer.addIndicators(self.context.counters.health)
+        default: return nil
         }
+        return writer.text
     }
 
-    /// The kubelet's own metrics.
-    private func own() async -> String {
-        var writer = MetricsWriter()
-        writer.add(
-            "kubernetes_build_info",
-            .gauge,
-            "Build information.",
-            [(MetricsWriter.label("git_version", ProductVersion.kubernetes), 1)]
-        )
+    private func addOwn(to writer: inout MetricsWriter) async {
         writer.add(
             "kubelet_node_name",
             .gauge,
             "The name of the node; the value is always 1.",
             [(MetricsWriter.label("node", self.context.node.name), 1)]
         )
-        let sandboxes = (try? await self.context.cri.listPodSandboxes()) ?? []
-        let running = sandboxes.filter { $0.state == .sandboxReady }.count
-        writer.add("kubelet_running_pods", .gauge, "Pods with a running sandbox.", running)
+        if let sandboxes = try? await self.context.cri.listPodSandboxes() {
+            let running = sandboxes.count { $0.state == .sandboxReady }
+            writer.add("kubelet_running_pods", .gauge, "Pods with a running sandbox.", running)
+        }
         let containers = (try? await self.context.cri.listContainers()) ?? []
         let states = Dictionary(grouping: containers) { Self.name(of: $0.state) }.mapValues(\.count)
         writer.add(
@@ -55,20 +51,10 @@ struct KubeletMetrics {
                 (MetricsWriter.label("static", isStatic ? "true" : "false"), pods.count)
             }
         )
-        writer.add(
-            "kubelet_http_requests_total",
-            .counter,
-            "Requests to the kubelet's server.",
-            self.provider.counters.requests.map { request, count in
-                let labels = MetricsWriter.labels([
-                    "long_running": request.isLongRunning ? "true" : "false", "method": request.method,
-                    "path": request.path, "server_type": "readwrite",
-                ])
-                return (labels, count)
-            }
-        )
         await VolumeMetrics(provider: self.provider, pods: self.pods).add(to: &writer)
-        return writer.text
+        self.context.metrics.write(to: &writer)
+        writer.addBuildInfo()
+        writer.addProcess()
     }
 
     private static func name(of state: CRI.ContainerState) -> String {
@@ -79,27 +65,10 @@ struct KubeletMetrics {
         default: "unknown"
         }
     }
-
-    private func probes() -> String {
-        var writer = MetricsWriter()
-        writer.add(
-            "prober_probe_total",
-            .counter,
-            "Container probes, by result.",
-            self.provider.counters.probes.map { probe, count in
-                let labels = MetricsWriter.labels([
-                    "container": probe.container, "namespace": probe.namespace, "pod": probe.pod,
-                    "pod_uid": probe.podUID, "probe_type": probe.kind.rawValue, "result": probe.result,
-                ])
-                return (labels, count)
-            }
-        )
-        return writer.text
-    }
 }
 
 extension KubeletMetrics {
-    /// `kubelet_volume_stats_…`: the usage of the volumes of PVCs.
+    /// The number of volumes, and the usage of those of PVCs.
     private struct VolumeMetrics {
         let provider: StatsProvider
         let pods: PodManager
@@ -115,6 +84,32 @@ extension KubeletMetrics {
             add("inodes_free", help: "Files for which there is still room.") { $0.inodesFree }
             add("inodes_used", help: "Files of the volume.") { $0.inodes - min($0.inodesFree, $0.inodes) }
             add("used_bytes", help: "Bytes of the volume that are taken.") { $0.usedBytes }
+            writer.add("volume_manager_total_volumes", .gauge, "Volumes that are wanted and mounted.", self.counts())
+        }
+
+        private func counts() -> [(labels: String, Int)] {
+            var counts: [String: (desired: Int, actual: Int)] = [:]
+            for pod in self.pods.pods where !pod.status.isOver {
+                let places = self.pods.volumePlaces(uid: pod.metadata.uid)
+                for volume in pod.spec.volumes {
+                    let place = places[volume.name]
+                    let plugin = Self.plugin(of: volume.volumeSource, at: place)
+                    counts[plugin, default: (0, 0)].desired += 1
+                    if place != nil { counts[plugin, default: (0, 0)].actual += 1 }
+                }
+            }
+            return counts.flatMap { plugin, count in
+                [("desired_state_of_world", count.desired), ("actual_state_of_world", count.actual)].map {
+                    (MetricsWriter.labels(["plugin_name": plugin, "state": $0.0]), $0.1)
+                }
+            }
+        }
+
+        /// Returns Kubernetes' name of a volume's plugin, which is part of the path of all but host paths.
+        private static func plugin(of source: CoreV1.VolumeSource, at place: String?) -> String {
+            guard source.hostPath == nil else { return "kubernetes.io/host-path" }
+            let folder = place?.split(separator: "/").last { $0.hasPrefix("kubernetes.io~") }
+            return folder.map { String($0).replacing("~", with: "/") } ?? "N/A"
         }
 
         /// Returns the usage of each PVC. A PVC that several pods use is reported once.

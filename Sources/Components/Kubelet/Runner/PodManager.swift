@@ -194,7 +194,7 @@ final class PodManager: Sendable {
             if runners[runner.uid] === runner { runners[runner.uid] = nil }
         }
         self.references?.release(uid: runner.uid)
-        self.tools.counters.forget(podUID: runner.uid)
+        self.tools.context.counters.forget(podUID: runner.uid)
     }
 }
 

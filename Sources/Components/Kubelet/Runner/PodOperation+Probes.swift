@@ -52,15 +52,9 @@ extension PodOperation {
     }
 
     func count(_ outcome: ProbeOutcome, of kind: ProbeKind, _ container: String) {
-        self.tools.counters.count(
-            KubeletCounters.Probe(
-                podUID: self.pod.metadata.uid,
-                pod: self.pod.metadata.name,
-                namespace: self.pod.metadata.namespace,
-                container: container,
-                kind: kind,
-                result: outcome.metricResult
-            )
+        let pod = self.pod.metadata
+        self.context.counters.probes.add(
+            to: [container, pod.namespace, pod.name, pod.uid, kind.rawValue, outcome.metricResult]
         )
     }
 

@@ -74,6 +74,12 @@ extension PodOperation {
                 found = persistent[volume.name].flatMap { CSIVolume($0, isReadOnly: isReadOnly) }
             }
             guard let found else { continue }
+            let start = self.context.clock.steady()
+            defer {
+                let status = places[volume.name] == nil ? "fail-unknown" : "success"
+                let labels = ["false", "volume_mount", status, "kubernetes.io/csi:\(found.driver)"]
+                self.context.counters.storageOperations.record(self.context.clock.steady() - start, for: labels)
+            }
             do {
                 places[volume.name] = try await csi.mount(found, for: self.pod) {
                     try await self.shared.tokens.token(for: self.pod, $0, self.tools)

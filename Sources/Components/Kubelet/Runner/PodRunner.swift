@@ -69,6 +69,8 @@ final class PodRunner: Sendable {
         if let refusal { self.send(.ended(refusal)) } else { await self.admit() }
         var failures = PodFailureLog(pod: self.name, logger: self.context.logger)
         defer { failures.close() }
+        // A pod that ran before the kubelet did is not started by it.
+        var pendingSince = self.first.status.startTime == nil ? self.context.clock.steady() : nil
         await withDiscardingTaskGroup { group in
             group.addTask { await self.showStatus() }
             for await input in self.inputs {
@@ -80,6 +82,10 @@ final class PodRunner: Sendable {
                 failures.note(input, actions)
                 let snapshot = PodSnapshot(machine)
                 self.shown.withLock { $0 = snapshot.shown }
+                if let since = pendingSince, snapshot.status.phase == .running {
+                    self.context.counters.podStarts.record(self.context.clock.steady() - since)
+                    pendingSince = nil
+                }
                 self.compareStatus(machine, after: input)
                 for action in actions { self.perform(action, snapshot, in: &group) }
                 if snapshot.status.isOver { await self.release() }
@@ -115,7 +121,12 @@ final class PodRunner: Sendable {
             let priority: TaskPriority? = if case .probe = action { .high } else { nil }
             group.addTask(priority: priority) {
                 let operation = PodOperation(tools: self.tools, shared: self.shared, snapshot: snapshot)
-                if let input = await operation.perform(action) { self.send(input) }
+                let start = self.context.clock.steady()
+                guard let input = await operation.perform(action) else { return }
+                if let type = action.metricOperation {
+                    self.context.counters.podOperations.record(self.context.clock.steady() - start, for: [type])
+                }
+                self.send(input)
             }
         }
     }

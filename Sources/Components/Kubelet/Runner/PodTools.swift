@@ -15,7 +15,6 @@ final class PodTools: Sendable {
     let users: UserNamespaces
     /// Signalled to have the node's status reported at once.
     let statusWakeup = WakeupSignal()
-    let counters = KubeletCounters()
 
     init(
         context: KubeletContext,

@@ -9,17 +9,26 @@ internal import Wire
 /// Notifies pods of changes in the runtime (the PLEG). It follows the runtime's event stream if there is one, and
 /// otherwise polls once a second. It also relists periodically, in case an event was lost.
 struct RuntimeWatcher: Sendable {
-    let cri: CRIClient
+    /// The result of the last relist.
+    private struct Listing {
+        /// The IDs and states of sandboxes and containers, by their pod's UID.
+        var states: [String: Set<String>] = [:]
+        var began: Instant?
+    }
+
+    let context: KubeletContext
     let pods: PodManager
-    let clock: any WallClock
-    let logger: Logger
 
     private static let pollInterval = Duration.seconds(1)
     private static let pollsBetweenEvents = 60
     private static let checkInterval = Duration.seconds(60)
 
+    private var cri: CRIClient { self.context.cri }
+    private var clock: any WallClock { self.context.clock }
+    private var logger: Logger { self.context.logger }
+
     func run() async {
-        var seen: [String: Set<String>] = [:]
+        var seen = Listing()
         while !Task.isCancelled {
             if await self.follow(seen) { continue }
             // A runtime without events is asked for them again now and then: it may have been replaced by a newer one.
@@ -31,7 +40,7 @@ struct RuntimeWatcher: Sendable {
     }
 
     /// Follows the events until they end; false when the runtime has none.
-    private func follow(_ seen: [String: Set<String>]) async -> Bool {
+    private func follow(_ seen: Listing) async -> Bool {
         let reader = self.cri.events()
         let doubt = WakeupSignal()
         return await withTaskGroup(of: Bool.self) { group in
@@ -78,7 +87,11 @@ struct RuntimeWatcher: Sendable {
     }
 
     /// Lists all sandboxes and containers, and notifies the pods whose state has changed since the last relist.
-    private func check(_ seen: inout [String: Set<String>]) async {
+    private func check(_ seen: inout Listing) async {
+        let (counters, start) = (self.context.counters, self.clock.steady())
+        if let last = seen.began { counters.relistIntervals.record(start - last) }
+        seen.began = start
+        defer { counters.relistDurations.record(self.clock.steady() - start) }
         do throws(CRIError) {
             var now: [String: Set<String>] = [:]
             for sandbox in try await self.cri.listPodSandboxes() {
@@ -89,10 +102,10 @@ struct RuntimeWatcher: Sendable {
                 guard let uid = container.labels[KubernetesLabel.podUID] else { continue }
                 now[uid, default: []].insert("\(container.id) \(container.state.rawValue)")
             }
-            for uid in Set(now.keys).union(seen.keys).sorted() where now[uid] != seen[uid] {
+            for uid in Set(now.keys).union(seen.states.keys).sorted() where now[uid] != seen.states[uid] {
                 self.pods.runtimeChanged(uid: uid, nil)
             }
-            seen = now
+            seen.states = now
             self.logger.succeeded(to: "list containers")
         } catch {
             self.logger.failed(to: "list containers", cause: error)

@@ -39,7 +39,9 @@ struct KubeletHandler: HTTPHandler {
         let target = RequestTarget(request.head.path)
         self.count(request.head.method, target)
         switch target.segments.first {
-        case "healthz": try await Self.reply(response, status: 200, text: "ok")
+        case "healthz":
+            self.context.counters.health.record("ping", type: "healthz", isGood: true)
+            try await Self.reply(response, status: 200, text: "ok")
         case "metrics": try await self.metrics(target, response)
         case "configz" where target.segments.count == 1:
             let settings = ConfigurationEndpoint(configuration: self.context.configuration).json
@@ -83,7 +85,7 @@ struct KubeletHandler: HTTPHandler {
             response,
             status: 200,
             bytes: Array(text.utf8),
-            type: "text/plain; version=0.0.4; charset=utf-8"
+            type: MetricsWriter.contentType
         )
     }
 
@@ -103,7 +105,8 @@ struct KubeletHandler: HTTPHandler {
         ]
         let path = known.contains(first) ? first : "other"
         let isLong = ["attach", "exec", "portForward", "run"].contains(path) || target.query["follow"] == "true"
-        self.provider.counters.count(KubeletCounters.Request(method: method, path: path, isLongRunning: isLong))
+        let method = ["GET", "HEAD", "POST", "PUT", "PATCH", "DELETE"].contains(method) ? method : "OTHER"
+        self.context.counters.requests.add(to: [isLong.description, method, path, "readwrite"])
     }
 
     private var streamEndpoint: StreamEndpoint {

@@ -36,6 +36,7 @@ struct KubeletServing: Sendable {
             )
         }
         if let certificate = configuration.serverCertificate {
+            context.metrics.reportKubeletCertificate("server", clock: context.clock) { certificate.current.chainPEM }
             self.server = try self.make(certificate)
             self.renew = nil
             self.requested = nil

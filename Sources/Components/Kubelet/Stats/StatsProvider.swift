@@ -5,8 +5,8 @@ internal import Linux
 struct StatsProvider: Sendable {
     let context: KubeletContext
     let csi: CSIMounter?
-    let counters: KubeletCounters
     let rates = UsageRates()
+    let processes = ContainerProcesses()
 
     /// The file system usage of a pod's volume: as its driver says, if it does, or else as the kernel does.
     func usage(ofVolumeAt place: String, _ pod: CoreV1.Pod) async -> FileSystemUsage? {

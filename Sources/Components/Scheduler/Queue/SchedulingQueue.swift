@@ -18,6 +18,15 @@ struct SchedulingQueue {
         case idle
     }
 
+    /// A pod's latest scheduling attempt.
+    struct Attempt: Sendable {
+        /// The number of attempts so far.
+        var number = 0
+        var began: Instant
+        /// The time at which the pod entered the queue.
+        var queued: Instant
+    }
+
     private enum Place {
         case active, backoff
         case unschedulable(plugins: Set<SchedulerPlugin>)
@@ -29,7 +38,7 @@ struct SchedulingQueue {
     private struct Entry {
         var pod: ScheduledPod
         var place = Place.active
-        var attempts = 0
+        var attempt: Attempt
         /// The time of its arrival, or of its last failed attempt.
         var added: Instant
         /// The number of the entry's current ticket in a heap; other tickets for its key are stale.
@@ -56,6 +65,8 @@ struct SchedulingQueue {
     private var rejected: [Set<SchedulerPlugin>: Set<ObjectKey>] = [:]
     private var ticketCount = 0
     private var eventCount = 0
+    /// The number of attempts for all pods so far.
+    private(set) var attemptCount = 0
 
     /// - Parameter backoff: the initial and the maximum back-off.
     init(backoff: ClosedRange<Duration> = SchedulerSettings().backoff) { self.backoff = backoff }
@@ -63,11 +74,27 @@ struct SchedulingQueue {
     /// The pod of a key that waits here.
     func pod(_ key: ObjectKey) -> ScheduledPod? { self.entries[key]?.pod }
 
+    func attempt(of key: ObjectKey) -> Attempt? { self.entries[key]?.attempt }
+
+    /// The number of waiting pods by the names of kube-scheduler's queues.
+    var pendingCounts: [(queue: String, count: Int)] {
+        var (active, backoff, unschedulable) = (0, 0, 0)
+        for entry in self.entries.values {
+            switch entry.place {
+            case .active: active += 1
+            case .backoff: backoff += 1
+            case .unschedulable: unschedulable += 1
+            case .inFlight: break
+            }
+        }
+        return [("active", active), ("backoff", backoff), ("unschedulable", unschedulable)]
+    }
+
     /// Adds or updates an unscheduled pod. Most status changes do not trigger a new attempt.
     mutating func set(_ pod: ScheduledPod, now: Instant) {
         guard var entry = self.entries[pod.key], entry.pod.uid == pod.uid else {
             self.remove(pod.key)
-            return self.move(Entry(pod: pod, added: now), to: .active)
+            return self.move(Entry(pod: pod, attempt: Attempt(began: now, queued: now), added: now), to: .active)
         }
         let (old, new) = (entry.pod.pod, pod.pod)
         // A pod that has lost its nominated node must look for another.
@@ -96,7 +123,9 @@ struct SchedulingQueue {
         }
         while let ticket = self.active.popMin() {
             guard var entry = self.entry(of: ticket) else { continue }
-            entry.attempts += 1
+            entry.attempt.number += 1
+            entry.attempt.began = now
+            self.attemptCount += 1
             self.move(entry, to: .inFlight(events: self.eventCount))
             return .pod(ticket.key)
         }
@@ -149,7 +178,7 @@ struct SchedulingQueue {
             ticket.rank = -Int64(entry.pod.priority)
             return self.active.insert(ticket)
         case .backoff:
-            let doubled = self.backoff.lowerBound * (1 << min(max(0, entry.attempts - 1), 30))
+            let doubled = self.backoff.lowerBound * (1 << min(max(0, entry.attempt.number - 1), 30))
             ticket.time = entry.added + min(doubled, self.backoff.upperBound)
         case .unschedulable(let plugins):
             self.rejected[plugins, default: []].insert(ticket.key)

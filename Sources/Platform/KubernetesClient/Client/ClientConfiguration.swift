@@ -1,4 +1,4 @@
-internal import Core
+package import Core
 package import Identity
 package import Transport
 
@@ -20,6 +20,8 @@ package struct ClientConfiguration: Sendable {
     package var userAgent: String
     /// The namespace to use when none is given.
     package var namespace = "default"
+    /// The registry of the client's component, in which its requests are counted. Copies of this value share it.
+    package let metrics = MetricRegistry()
 
     /// Describes a connection.
     package init(endpoint: HTTPEndpoint, tls: TLSClientConfiguration?, token: String? = nil, userAgent: String) {

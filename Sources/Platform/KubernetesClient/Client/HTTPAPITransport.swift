@@ -27,6 +27,7 @@ package struct HTTPAPITransport: APITransport {
     private let pathPrefix: String
     private var fixedHeaders: HTTPHeaders
     private let tokenFile: TokenFile?
+    private let metrics: ClientMetrics
 
     /// A transport to one server; nothing is connected yet.
     package init(_ configuration: ClientConfiguration, logger: Logger) throws {
@@ -37,6 +38,7 @@ package struct HTTPAPITransport: APITransport {
             logger: logger
         )
         self.upgrading = UpgradingClient(configuration, logger: logger)
+        self.metrics = ClientMetrics(configuration)
         self.pathPrefix = configuration.pathPrefix
         var headers: HTTPHeaders = ["user-agent": configuration.userAgent]
         self.tokenFile = configuration.tokenPath.map { TokenFile(path: $0, token: configuration.token ?? "") }
@@ -75,7 +77,11 @@ package struct HTTPAPITransport: APITransport {
             }
         }
         let timeout = request.isLongRunning ? nil : Self.requestTimeout
+        let start = ContinuousClock.now
+        var status: Int?
+        defer { if !Task.isCancelled { self.metrics.count(request, status: status, start: start) } }
         let response = try await self.http.execute(head, body: request.body, timeout: timeout)
+        status = response.status
         let body = response.body
         return APIResponse(
             status: response.status,

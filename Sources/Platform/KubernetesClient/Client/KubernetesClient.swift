@@ -1,3 +1,4 @@
+package import Core
 package import KubernetesAPI
 package import Logging
 internal import NIOCore
@@ -10,15 +11,19 @@ package import Wire
 package struct KubernetesClient: Sendable {
     /// The transport that sends the requests.
     package let transport: any APITransport
+    /// The metrics of the component that this client belongs to, among them those of its requests.
+    package let metrics: MetricRegistry
 
     /// A client on any transport.
     package init(transport: any APITransport) {
         self.transport = transport
+        self.metrics = MetricRegistry()
     }
 
     /// A client over HTTP/2.
     package init(_ configuration: ClientConfiguration, logger: Logger) throws {
         self.transport = try HTTPAPITransport(configuration, logger: logger)
+        self.metrics = configuration.metrics
     }
 
     /// Reads an object or one of its subresources.

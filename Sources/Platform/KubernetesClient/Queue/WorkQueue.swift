@@ -27,10 +27,11 @@ package struct WorkQueue<Key: Hashable & Sendable & Comparable>: Sendable {
     /// The keys to hand out, in the order they were added; every one is dirty and not in work.
     private var ready: [Key] = []
     private var readyHead = 0
-    /// The keys that need work, in `ready` or waiting for the end of the work under way.
-    private var dirty: Set<Key> = []
-    /// The keys being worked on.
-    private var processing: Set<Key> = []
+    /// The keys that need work, in `ready` or waiting for the end of the work under way, and since when.
+    private var dirty: [Key: Instant] = [:]
+    /// The keys being worked on, and since when.
+    private var processing: [Key: Instant] = [:]
+    private var totals = WorkQueueStatistics()
     private var delayed = DelayHeap<Key>()
     private var failures: [Key: Int] = [:]
     /// The time passed to the last call of `next`.
@@ -47,10 +48,20 @@ package struct WorkQueue<Key: Hashable & Sendable & Comparable>: Sendable {
     /// True if no key is waiting, delayed or being processed.
     package var isEmpty: Bool { self.dirty.isEmpty && self.processing.isEmpty && self.delayed.isEmpty }
 
+    /// Returns the queue's metrics.
+    package func statistics(now: Instant) -> WorkQueueStatistics {
+        var statistics = self.totals
+        statistics.depth = self.dirty.count
+        statistics.unfinishedSeconds = self.processing.values.map { max(0, (now - $0) / .seconds(1)) }
+        return statistics
+    }
+
     /// Asks for work on a key as soon as possible.
-    package mutating func add(_ key: Key) {
-        guard self.dirty.insert(key).inserted, !self.processing.contains(key) else { return }
-        self.ready.append(key)
+    package mutating func add(_ key: Key, now: Instant) {
+        guard self.dirty[key] == nil else { return }
+        self.dirty[key] = now
+        self.totals.adds += 1
+        if self.processing[key] == nil { self.ready.append(key) }
     }
 
     /// Asks for work on a key at a moment; of several moments the earliest counts.
@@ -62,6 +73,7 @@ package struct WorkQueue<Key: Hashable & Sendable & Comparable>: Sendable {
     package mutating func addRateLimited(_ key: Key, now: Instant) {
         let count = self.failures[key, default: 0]
         self.failures[key] = count + 1
+        self.totals.retries += 1
         self.delayed.insert(key, at: now + Self.delay(afterFailures: count))
     }
 
@@ -78,7 +90,7 @@ package struct WorkQueue<Key: Hashable & Sendable & Comparable>: Sendable {
         let isSetBack = self.lastNow.map { now + Self.setBackMin < $0 } ?? false
         self.lastNow = now
         let due = isSetBack ? Instant(nanosecondsSinceEpoch: .max) : now
-        while let key = self.delayed.popDue(now: due) { self.add(key) }
+        while let key = self.delayed.popDue(now: due) { self.add(key, now: now) }
         if self.readyHead < self.ready.count {
             let key = self.ready[self.readyHead]
             self.readyHead += 1
@@ -86,17 +98,17 @@ package struct WorkQueue<Key: Hashable & Sendable & Comparable>: Sendable {
                 self.ready.removeFirst(self.readyHead)
                 self.readyHead = 0
             }
-            self.dirty.remove(key)
-            self.processing.insert(key)
+            if let added = self.dirty.removeValue(forKey: key) { self.totals.waits.record(now - added) }
+            self.processing[key] = now
             return .key(key)
         }
         return self.delayed.earliest.map { .wait(until: $0) } ?? .idle
     }
 
     /// Marks a key that `next` returned as done.
-    package mutating func finish(_ key: Key) {
-        self.processing.remove(key)
-        if self.dirty.contains(key) { self.ready.append(key) }
+    package mutating func finish(_ key: Key, now: Instant) {
+        if let began = self.processing.removeValue(forKey: key) { self.totals.work.record(now - began) }
+        if self.dirty[key] != nil { self.ready.append(key) }
     }
 
     private static func delay(afterFailures count: Int) -> Duration {

@@ -1,3 +1,5 @@
+internal import Core
+internal import Linux
 internal import RPC
 internal import Raft
 internal import Storage
@@ -6,21 +8,21 @@ internal import Synchronization
 extension StoreMember {
     /// The member's metrics under etcd's names, which its dashboards and alerts expect.
     func metrics(calls: [GRPCMethodCounts]) throws -> String {
-        var text = MetricsText()
+        var text = MetricsWriter()
         self.addServer(to: &text)
         try self.addState(to: &text)
         self.addWatches(to: &text)
         text.add(calls: calls)
-        Self.addProcess(to: &text)
+        text.addProcess()
         return text.text
     }
 
-    private func addServer(to text: inout MetricsText) {
+    private func addServer(to text: inout MetricsWriter) {
         let values = self.status.now
         let metrics = self.status.metrics
-        text.add("etcd_server_has_leader", .gauge, "Whether a leader is known.", isTrue: values.leader != nil)
-        text.add("etcd_server_is_leader", .gauge, "1 if this member is the leader.", isTrue: values.isLeader)
-        text.add("etcd_server_is_learner", .gauge, "1 if this member is a learner.", isTrue: values.isLearner)
+        text.add("etcd_server_has_leader", .gauge, "Whether a leader is known.", values.leader != nil ? 1 : 0)
+        text.add("etcd_server_is_leader", .gauge, "1 if this member is the leader.", values.isLeader ? 1 : 0)
+        text.add("etcd_server_is_learner", .gauge, "1 if this member is a learner.", values.isLearner ? 1 : 0)
         text.add(
             "etcd_server_leader_changes_seen_total",
             .counter,
@@ -51,9 +53,9 @@ extension StoreMember {
             "Proposals of this member that failed.",
             metrics.proposalsFailed.load(ordering: .relaxed)
         )
-        text.add("etcd_disk_wal_fsync_duration_seconds", "WAL fsync latency.", metrics.logSync)
+        metrics.registry.write(to: &text)
         let version = EtcdMaintenanceService.version
-        text.add("etcd_server_version", .gauge, "The version.", 1, labels: "{server_version=\"\(version)\"}")
+        text.add("etcd_server_version", .gauge, "The version.", [(MetricsWriter.label("server_version", version), 1)])
         let clusterVersion = EtcdMaintenanceService.clusterVersion.split(separator: ".").prefix(2).joined(
             separator: "."
         )
@@ -61,14 +63,13 @@ extension StoreMember {
             "etcd_cluster_version",
             .gauge,
             "The cluster version.",
-            1,
-            labels: "{cluster_version=\"\(clusterVersion)\"}"
+            [(MetricsWriter.label("cluster_version", clusterVersion), 1)]
         )
         let id = String(self.memberID, radix: 16)
-        text.add("etcd_server_id", .gauge, "The member's identifier.", 1, labels: "{server_id=\"\(id)\"}")
+        text.add("etcd_server_id", .gauge, "The member's identifier.", [(MetricsWriter.label("server_id", id), 1)])
     }
 
-    private func addState(to text: inout MetricsText) throws {
+    private func addState(to text: inout MetricsWriter) throws {
         let metrics = self.status.metrics
         let view = try self.view()
         text.add("etcd_server_quota_backend_bytes", .gauge, "The backend quota.", self.quotaBytes)
@@ -79,11 +80,6 @@ extension StoreMember {
             "Size of the database in use.",
             try self.state.sizeInUse()
         )
-        text.add(
-            "etcd_disk_backend_commit_duration_seconds",
-            "Backend commit latency.",
-            metrics.stateCommit
-        )
         text.add("etcd_debugging_mvcc_keys_total", .gauge, "Keys, deleted ones too.", try view.keyCount())
         text.add("etcd_debugging_mvcc_current_revision", .gauge, "The newest revision.", view.currentRevision)
         text.add("etcd_debugging_mvcc_compact_revision", .gauge, "The compact revision.", view.compactRevision)
@@ -92,7 +88,7 @@ extension StoreMember {
         text.add("etcd_mvcc_range_total", .counter, "Ranges read.", metrics.ranges.load(ordering: .relaxed))
     }
 
-    private func addWatches(to text: inout MetricsText) {
+    private func addWatches(to text: inout MetricsWriter) {
         let metrics = self.status.metrics
         text.add(
             "etcd_debugging_mvcc_watch_stream_total",
@@ -112,13 +108,5 @@ extension StoreMember {
             "Watches that lag behind what is kept in memory.",
             metrics.slowWatchers.load(ordering: .relaxed)
         )
-    }
-
-    private static func addProcess(to text: inout MetricsText) {
-        guard let usage = ProcessUsage() else { return }
-        text.add("process_cpu_seconds_total", .counter, "CPU time, in seconds.", seconds: usage.cpuSeconds)
-        text.add("process_resident_memory_bytes", .gauge, "Resident memory, in bytes.", usage.residentBytes)
-        text.add("process_virtual_memory_bytes", .gauge, "Virtual memory, in bytes.", usage.virtualBytes)
-        text.add("process_start_time_seconds", .gauge, "When the process started.", seconds: usage.startSeconds)
     }
 }

@@ -1,3 +1,4 @@
+internal import Core
 internal import NIOCore
 internal import RPC
 internal import Transport
@@ -35,7 +36,8 @@ struct StoreHTTPHandler: HTTPHandler {
         }
     }
 
-    private func answer(_ request: HTTPRequestHead) async -> PlainResponse {
+    /// Answers a request that is neither gRPC nor for the gateway.
+    func answer(_ request: HTTPRequestHead) async -> PlainResponse {
         // An OPTIONS request is a browser's CORS preflight.
         if request.method == "OPTIONS" { return PlainResponse(status: 200, type: "", body: "") }
         let target = HTTPTarget(request.path)
@@ -45,7 +47,7 @@ struct StoreHTTPHandler: HTTPHandler {
         case "/metrics":
             do {
                 let text = try self.member.metrics(calls: self.router.counts)
-                return PlainResponse(status: 200, type: "text/plain; version=0.0.4; charset=utf-8", body: text)
+                return PlainResponse(status: 200, type: MetricsWriter.contentType, body: text)
             } catch {
                 return PlainResponse(status: 503, type: PlainResponse.text, body: "\(error)\n")
             }

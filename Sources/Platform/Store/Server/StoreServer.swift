@@ -15,6 +15,8 @@ package final class StoreServer: Sendable {
         package var listenToPeers: [HTTPEndpoint] = []
         /// The TLS configuration for peers; nil for plaintext.
         package var peerTLS: TLSServerConfiguration?
+        /// The listen addresses for the metrics and health checks alone, without TLS.
+        package var listenForMetrics: [HTTPEndpoint] = []
         /// The member's name in the member list.
         package var name = "default"
         /// The URLs that the member list names for clients.
@@ -31,6 +33,7 @@ package final class StoreServer: Sendable {
     private static let messageBytesMax = StoreMember.requestBytesMax + 524_288
 
     private let server: HTTPServer
+    private let serveMetrics: @Sendable () async -> Void
 
     /// A server for a member that is open already, such as the one an API server in this process uses.
     ///
@@ -55,18 +58,27 @@ package final class StoreServer: Sendable {
         EtcdElectionService(member: member, clock: clock).register(on: router)
         var limits = HTTPLimits()
         limits.acceptsAnyAuthority = true
+        let handler = StoreHTTPHandler(
+            member: member,
+            router: router,
+            // Base64 takes four bytes for three.
+            gateway: EtcdGateway(router: router, bodyBytesMax: Self.messageBytesMax * 4 / 3)
+        )
         self.server = try HTTPServer(
             addresses: configuration.listen,
             tls: configuration.tls,
             limits: limits,
             logger: logger,
-            handler: StoreHTTPHandler(
-                member: member,
-                router: router,
-                // Base64 takes four bytes for three.
-                gateway: EtcdGateway(router: router, bodyBytesMax: Self.messageBytesMax * 4 / 3)
-            )
+            handler: handler
         )
+        let metrics = PageServer(at: configuration.listenForMetrics) { path, request in
+            guard ["/metrics", "/health", "/livez", "/readyz"].contains(path) else { return .notFound }
+            let answer = await handler.answer(request.head)
+            return PageServer.Page(status: answer.status, contentType: answer.type, text: answer.body)
+        }
+        self.serveMetrics = {
+            if !configuration.listenForMetrics.isEmpty { await metrics.run(clock: clock, logger: logger) }
+        }
     }
 
     /// The maximum size of a peer's message, which fits the largest entry or a batch of smaller ones.
@@ -134,6 +146,7 @@ package final class StoreServer: Sendable {
 
     /// Serves until the task is cancelled.
     package func run() async throws {
+        async let _ = self.serveMetrics()
         try await self.server.run()
     }
 

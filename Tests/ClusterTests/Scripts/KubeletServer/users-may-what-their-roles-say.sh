@@ -47,9 +47,11 @@ print(c["seccompDefault"], c["podPidsLimit"], end=" ")
 print(c["authorization"]["mode"], c["authentication"]["webhook"], c["maxPods"], c["evictionHard"])'
 admin metrics/none; admin logs/ | grep -o '<a href="pods/">'; admin logs/../../etc/passwd
 echo "== metrics"
-for path in metrics metrics/resource metrics/cadvisor; do
-    admin $path | grep -oE '^[a-z_]+' | sort -u | tr '\n' ' '; echo
-done
+names() { sort -u | tr '\n' ' '; echo; }
+admin metrics/resource | grep -oE '^[a-z_]+' | names
+# MonitoringTests has the whole list.
+some='cpu_usage_seconds_total|memory_cache|receive_packets_total|cpu_shares|node_name|running_pods|operations_total'
+{ admin metrics; admin metrics/cadvisor; } | grep -oE '^[a-z_]+' | grep -E "_($some)\$" | names
 probed() { admin metrics/probes | grep -q failed && admin metrics/probes | grep -q successful; }
 until_true probed; admin metrics/probes | sed -E 's/pod_uid="[^"]*"/UID/; s/ [0-9]+$//' | grep prober_
 echo "== proxied"

@@ -14,6 +14,17 @@ struct Authenticator: Sendable {
     let tokens: TokenVerifiers
     /// Paths that allow anonymous requests; nil: all paths.
     let anonymousPaths: Set<String>?
+    /// The remaining lifetimes of the client certificates that requests were authenticated with.
+    let expiries: Metric<Histogram>
+
+    /// Declares `expiries`, with buckets from half an hour to 360 days.
+    static func expiries(in registry: MetricRegistry) -> Metric<Histogram> {
+        registry.histogram(
+            "apiserver_client_certificate_expiration_seconds",
+            help: "Remaining lifetime of the certificates that authenticated requests.",
+            bounds: [0, 0.5, 1, 2, 6, 12].map { $0 * 3600 } + [1, 2, 4, 7, 30, 90, 180, 360].map { $0 * 86_400 }
+        )
+    }
 
     /// Returns the request's user. Throws if its credentials are invalid, or missing on a path that requires them.
     func authenticate(_ request: ServerRequest, peer: PeerIdentity) async throws -> User {
@@ -40,9 +51,10 @@ struct Authenticator: Sendable {
     /// Returns the user of a client certificate. It is verified for every request, because it may have expired, or its
     /// CA may no longer be trusted, since the connection was made.
     private func user(ofCertificate der: [UInt8]) -> User? {
-        guard let certificate = self.certificates?.value.verify(der: der, at: self.clock.now()),
-            !certificate.commonName.isEmpty
+        let now = self.clock.now()
+        guard let certificate = self.certificates?.value.verify(der: der, at: now), !certificate.commonName.isEmpty
         else { return nil }
+        self.expiries.record(certificate.notAfter - now)
         var user = User(name: certificate.commonName, groups: certificate.organizations)
         user.extra[User.credentialID] = ["X509SHA256=" + certificate.fingerprint]
         if !user.groups.contains(User.authenticatedGroup) { user.groups.append(User.authenticatedGroup) }

@@ -81,7 +81,7 @@ struct FairQueues {
     mutating func finish(_ id: UInt64, now: Duration) {
         guard let run = self.running.removeValue(forKey: id), self.queues.indices.contains(run.queue) else { return }
         self.queues[run.queue].running -= 1
-        let seconds = (now - run.since).seconds
+        let seconds = (now - run.since) / .seconds(1)
         self.queues[run.queue].clock += Double(run.seats) * (seconds - Self.secondsExpected)
     }
 
@@ -109,13 +109,5 @@ struct FairQueues {
         }
         self.waitingCount -= expired.count
         return expired
-    }
-}
-
-extension Duration {
-    /// The length in seconds.
-    var seconds: Double {
-        let (seconds, attoseconds) = self.components
-        return Double(seconds) + Double(attoseconds) / 1e18
     }
 }

@@ -19,7 +19,7 @@ struct FlowStatistics: Sendable {
     mutating func start(_ flow: FlowMatcher.Flow, waited: Duration) {
         let key = Key(schema: flow.schema, level: flow.level)
         self.dispatched[key, default: 0] += 1
-        self.waits[key, default: Histogram(bounds: Self.bounds)].record(waited.seconds)
+        self.waits[key, default: Histogram(bounds: Self.bounds)].record(waited)
     }
 
     mutating func refuse(_ flow: FlowMatcher.Flow, _ reason: String) {

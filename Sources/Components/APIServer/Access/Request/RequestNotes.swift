@@ -8,6 +8,8 @@ final class RequestNotes: Sendable {
         var warnings: [String] = []
         var annotations: [String: String] = [:]
         var audit: AuditRecord?
+        var excusedTime = Duration.zero
+        var isRejected = false
     }
 
     /// The request's ID in the audit log.
@@ -28,6 +30,20 @@ final class RequestNotes: Sendable {
     /// The warnings, in the order in which they were first added.
     var warnings: [String] { self.state.withLock { $0.warnings } }
     var annotations: [String: String] { self.state.withLock { $0.annotations } }
+
+    /// The time spent in admission webhooks and in the queues of flow control, which is not the server's own latency.
+    var excusedTime: Duration { self.state.withLock { $0.excusedTime } }
+    /// True if flow control has rejected the request.
+    var isRejected: Bool { self.state.withLock { $0.isRejected } }
+
+    /// Runs `body`, and adds its duration to `excusedTime`.
+    func excusing<Result>(_ body: () async throws -> Result) async rethrows -> Result {
+        let start = ContinuousClock.now
+        defer { self.state.withLock { $0.excusedTime += ContinuousClock.now - start } }
+        return try await body()
+    }
+
+    func reject() { self.state.withLock { $0.isRejected = true } }
 
     func warn(_ text: String) {
         self.state.withLock { state in

@@ -26,8 +26,10 @@ struct MutatingWebhooks: AdmissionStep {
     /// Returns true if the webhook was called.
     private func ask(_ hook: WebhookHook, _ attributes: inout AdmissionAttributes) async throws -> Bool {
         guard let definition = try await self.matcher.match(hook, attributes) else { return false }
-        guard let response = try await self.dispatcher.ask(hook, attributes, as: definition) else { return true }
-        guard !response.patch.isEmpty else { return true }
+        let response = try await attributes.notes.excusing { [attributes] in
+            try await self.dispatcher.ask(hook, attributes, as: definition)
+        }
+        guard let response, !response.patch.isEmpty else { return true }
         do {
             let patch = try JSONParser.parse(response.patch)
             guard patch != [] else { return true }

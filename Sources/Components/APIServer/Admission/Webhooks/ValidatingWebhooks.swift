@@ -25,7 +25,9 @@ struct ValidatingWebhooks: AdmissionStep {
                     }
                 }
             }
-            return try await group.reduce(into: [Int: StatusError]()) { $0[$1.0] = $1.1 }
+            return try await seen.notes.excusing {
+                try await group.reduce(into: [Int: StatusError]()) { $0[$1.0] = $1.1 }
+            }
         }
         if let first = refusals.min(by: { $0.key < $1.key }) { throw first.value }
     }

@@ -8,7 +8,12 @@ final class Aggregator: Sendable {
     private let availability: AvailabilityLoop
 
     /// Returns nil if APIServices are not served.
-    init?(service: ResourceService, remote: RemoteServers, configuration: APIServer.Configuration) {
+    init?(
+        service: ResourceService,
+        remote: RemoteServers,
+        configuration: APIServer.Configuration,
+        metrics: MetricRegistry
+    ) {
         guard let objects = service.stored.of(APIRegistrationV1.APIService.self) else { return nil }
         let services = APIServices(objects, service.watchCaches)
         let servers = AggregatedServers(
@@ -27,8 +32,21 @@ final class Aggregator: Sendable {
             service: service,
             services: services,
             check: AvailabilityCheck(stored: service.stored, servers: servers),
-            reader: OfferReader(servers: servers)
+            reader: OfferReader(servers: servers),
+            outages: metrics.counter(
+                "aggregator_unavailable_apiservice_total",
+                help: "Times that an APIService became unavailable, by reason.",
+                labels: ["name", "reason"]
+            )
         )
+        metrics.collect("aggregator_unavailable_apiservice") { writer in
+            writer.add(
+                "aggregator_unavailable_apiservice",
+                .gauge,
+                "1 if an APIService is unavailable, else 0.",
+                services.all.map { (MetricsWriter.label("name", $0.metadata.name), $0.isAvailable ? 0 : 1) }
+            )
+        }
     }
 
     /// Registers the APIServices of the built-in groups.

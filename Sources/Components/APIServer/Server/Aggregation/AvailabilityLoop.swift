@@ -16,6 +16,8 @@ struct AvailabilityLoop: Sendable {
     let services: APIServices
     let check: AvailabilityCheck
     let reader: OfferReader
+    /// The changes from available to unavailable, by the APIService's name and the reason.
+    let outages: Metric<Int>
 
     /// Checks the APIServices repeatedly until the task is cancelled.
     func run() async {
@@ -144,6 +146,9 @@ struct AvailabilityLoop: Sendable {
             guard object.spec == service.spec else { return old }
             object.set(outcome, now)
             return object.underlying
+        }
+        if known?.status == .true, outcome.status != .true {
+            self.outages.add(to: [service.metadata.name, outcome.reason])
         }
     }
 

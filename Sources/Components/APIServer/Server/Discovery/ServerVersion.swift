@@ -5,11 +5,7 @@ internal import Documents
 struct ServerVersion: Sendable {
     /// The Kubernetes version whose API is served, followed by a plus sign and this product's name.
     var gitVersion = ProductVersion.kubernetes
-    #if arch(arm64)
-        var platform = "linux/arm64"
-    #else
-        var platform = "linux/amd64"
-    #endif
+    var platform = ProductVersion.platform
 
     var json: JSONValue {
         let numbers = self.gitVersion.dropFirst().split(separator: ".")

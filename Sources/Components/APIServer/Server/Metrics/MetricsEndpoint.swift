@@ -1,11 +1,11 @@
 internal import Core
-internal import Documents
 internal import KubernetesAPI
-internal import Store
+internal import Linux
 internal import Transport
 
 /// `/metrics` and `/metrics/slis`: what the server counts, by Kubernetes' names.
 struct MetricsEndpoint: Sendable {
+    let registry: MetricRegistry
     let requests: RequestMetrics
     let counts: ObjectCounts
     let flow: FlowController?
@@ -17,18 +17,17 @@ struct MetricsEndpoint: Sendable {
         var writer = MetricsWriter()
         switch request.info.path {
         case "/metrics": self.write(to: &writer)
-        case "/metrics/slis":
-            health.write(to: &writer)
-            if let usage = ProcessUsage() { Self.writeStart(usage, to: &writer) }
+        case "/metrics/slis": writer.addIndicators(health)
         default: return nil
         }
         var response = ServerResponse.text(writer.text)
-        response.headers.set("content-type", "text/plain; version=0.0.4; charset=utf-8")
+        response.headers.set("content-type", MetricsWriter.contentType)
         return response
     }
 
     private func write(to writer: inout MetricsWriter) {
-        self.requests.write(to: &writer)
+        self.requests.prune()
+        self.registry.write(to: &writer)
         writer.add(
             "apiserver_storage_objects",
             .gauge,
@@ -38,7 +37,8 @@ struct MetricsEndpoint: Sendable {
         if let flow = self.flow { FlowMetrics.write(flow.snapshot(), to: &writer) }
         if let audit = self.audit { Self.write(audit, to: &writer) }
         self.files.writeMetrics(to: &writer)
-        Self.writeProcess(to: &writer)
+        writer.addBuildInfo()
+        writer.addProcess()
     }
 
     private static func write(_ audit: AuditTrail, to writer: inout MetricsWriter) {
@@ -50,34 +50,5 @@ struct MetricsEndpoint: Sendable {
             "Events that were lost: the disk was too slow, or failed.",
             [(MetricsWriter.label("plugin", "log"), counts.dropped + counts.failed)]
         )
-    }
-
-    private static func writeProcess(to writer: inout MetricsWriter) {
-        let version = ServerVersion().json
-        let labels = ["gitVersion", "major", "minor", "platform"].compactMap { key in
-            version[key]?.string.map { (key, $0) }
-        }
-        writer.add(
-            "kubernetes_build_info",
-            .gauge,
-            "Build information.",
-            [
-                (
-                    labels.map { key, value in
-                        let name = key == "gitVersion" ? "git_version" : key
-                        return MetricsWriter.label(name, value)
-                    }.joined(separator: ","), 1
-                )
-            ]
-        )
-        guard let usage = ProcessUsage() else { return }
-        writer.add("process_cpu_seconds_total", .counter, "CPU time, in seconds.", usage.cpuSeconds)
-        writer.add("process_resident_memory_bytes", .gauge, "Resident memory, in bytes.", usage.residentBytes)
-        Self.writeStart(usage, to: &writer)
-        writer.add("process_virtual_memory_bytes", .gauge, "Address space.", usage.virtualBytes)
-    }
-
-    private static func writeStart(_ usage: ProcessUsage, to writer: inout MetricsWriter) {
-        writer.add("process_start_time_seconds", .gauge, "Start time, in Unix seconds.", usage.startSeconds)
     }
 }

@@ -1,21 +1,21 @@
 internal import Core
 internal import KubernetesAPI
 internal import NIOCore
-internal import Synchronization
 internal import Transport
 
-/// Counts requests, for `/metrics`. State: `Mutex`.
-final class RequestMetrics: Sendable {
+/// Counts requests, for `/metrics`.
+struct RequestMetrics: Sendable {
     /// The metric labels of a request; never client-chosen names, since each would create a permanent series.
-    struct Labels: Hashable {
+    struct Labels {
+        fileprivate static let names = ["group", "resource", "scope", "subresource", "verb", "version"]
+
         private var group = ""
         private var resource = ""
         private var scope = ""
         private var subresource = ""
         fileprivate let verb: String
         private var version = ""
-        fileprivate var code = 0
-        private var isDryRun = false
+        fileprivate var dryRun = ""
 
         init(_ request: ServerRequest, _ resources: ResourceRegistry) {
             let info = request.info
@@ -36,37 +36,70 @@ final class RequestMetrics: Sendable {
             self.scope =
                 !info.name.isEmpty || info.verb == "create"
                 ? "resource" : info.namespace.isEmpty ? "cluster" : "namespace"
-            self.isDryRun = request.query["dryRun"] == "All"
+            if request.query["dryRun"] == "All" { self.dryRun = "All" }
         }
 
-        func text(code: Bool = false, dryRun: Bool = true, component: Bool = true) -> String {
-            var text = code ? "code=\"\(self.code)\"," : ""
-            if component { text += "component=\"apiserver\"," }
-            if dryRun { text += "dry_run=\"\(self.isDryRun ? "All" : "")\"," }
-            text += "group=\"\(self.group)\",resource=\"\(self.resource)\",scope=\"\(self.scope)\","
-            text += "subresource=\"\(self.subresource)\",verb=\"\(self.verb)\",version=\"\(self.version)\""
-            return text
+        /// Returns `first`, followed by the values for `names`.
+        fileprivate func values(after first: String...) -> [String] {
+            first + [self.group, self.resource, self.scope, self.subresource, self.verb, self.version]
         }
     }
 
-    private struct State {
-        var total: [Labels: Int] = [:]
-        var durations: [Labels: Histogram] = [:]
-        var sizes: [Labels: Histogram] = [:]
-        var longRunning: [Labels: Int] = [:]
-        var inflight: [Bool: Int] = [:]
-    }
-
-    private static let durationBounds = [
-        0.005, 0.025, 0.05, 0.1, 0.2, 0.4, 0.6, 0.8, 1, 1.25, 1.5, 2, 3, 4, 5, 6, 8, 10, 15, 20, 30, 45, 60,
+    private static let component = "apiserver"
+    private static let indicatorBounds = [
+        0.05, 0.1, 0.2, 0.4, 0.6, 0.8, 1, 1.25, 1.5, 2, 3, 4, 5, 6, 8, 10, 15, 20, 30, 45, 60,
     ]
-    private static let sizeBounds = [1_000, 10_000, 100_000, 1e6, 1e7, 1e8, 1e9]
 
-    private let state = Mutex(State())
     private let catalog: ResourceCatalog
+    private let total: Metric<Int>
+    private let terminations: Metric<Int>
+    private let inflight: Metric<Int>
+    private let longRunning: Metric<Int>
+    private let durations: Metric<Histogram>
+    private let indicators: Metric<Histogram>
+    private let sizes: Metric<Histogram>
 
-    init(catalog: ResourceCatalog) {
+    init(catalog: ResourceCatalog, in registry: MetricRegistry) {
         self.catalog = catalog
+        self.total = registry.counter(
+            "apiserver_request_total",
+            help: "Requests by verb, resource and code.",
+            labels: ["code", "component", "dry_run"] + Labels.names
+        )
+        self.terminations = registry.counter(
+            "apiserver_request_terminations_total",
+            help: "Requests that the server ended to protect itself: rejected or timed out.",
+            labels: ["code", "component"] + Labels.names
+        )
+        self.inflight = registry.gauge(
+            "apiserver_current_inflight_requests",
+            help: "Requests in flight, except long-running ones.",
+            labels: ["request_kind"]
+        )
+        self.longRunning = registry.gauge(
+            "apiserver_longrunning_requests",
+            help: "Watches, logs and connections that are open.",
+            labels: ["component"] + Labels.names
+        )
+        self.durations = registry.histogram(
+            "apiserver_request_duration_seconds",
+            help: "Request latency, except for long-running requests.",
+            labels: ["component", "dry_run"] + Labels.names,
+            bounds: [0.005, 0.025] + Self.indicatorBounds
+        )
+        self.indicators = registry.histogram(
+            "apiserver_request_sli_duration_seconds",
+            help: "Request latency without the time in admission webhooks and in the queues of flow control.",
+            labels: ["component"] + Labels.names,
+            bounds: Self.indicatorBounds
+        )
+        self.sizes = registry.histogram(
+            "apiserver_response_sizes",
+            help: "Response sizes of reads, in bytes.",
+            labels: ["component"] + Labels.names,
+            bounds: Histogram.bounds(from: 1000, factor: 10, count: 7)
+        )
+        for kind in ["mutating", "readOnly"] { self.inflight.add(0, to: [kind]) }
     }
 
     /// Counts a request as started. Returns its labels, which stay the same even if the served resources change.
@@ -79,65 +112,30 @@ final class RequestMetrics: Sendable {
     /// Counts a request whose response is complete or was aborted.
     func end(_ request: ServerRequest, as labels: Labels, _ response: ServerResponse, duration: Duration) {
         self.change(request, labels, by: -1)
-        var labels = labels
-        self.state.withLock { state in
-            if !request.info.isLongRunning {
-                state.durations[labels, default: Histogram(bounds: Self.durationBounds)].record(duration.seconds)
-                if case .whole(let bytes) = response.body, labels.verb == "GET" || labels.verb == "LIST" {
-                    let size = Double(bytes.readableBytes)
-                    state.sizes[labels, default: Histogram(bounds: Self.sizeBounds)].record(size)
-                }
-            }
-            labels.code = response.status
-            state.total[labels, default: 0] += 1
+        self.total.add(to: labels.values(after: response.status.description, Self.component, labels.dryRun))
+        guard !request.info.isLongRunning else { return }
+        self.durations.record(duration, for: labels.values(after: Self.component, labels.dryRun))
+        let values = labels.values(after: Self.component)
+        self.indicators.record(duration - request.notes.excusedTime, for: values)
+        if case .whole(let bytes) = response.body, labels.verb == "GET" || labels.verb == "LIST" {
+            self.sizes.record(Double(bytes.readableBytes), for: values)
         }
     }
+
+    /// Counts a request that flow control has rejected, or whose time ran out.
+    func countTermination(_ labels: Labels, code: Int) {
+        self.terminations.add(to: labels.values(after: code.description, Self.component))
+    }
+
+    /// Drops the series of long-running requests that have all ended.
+    func prune() { self.longRunning.removeAll { _, count in count == 0 } }
 
     private func change(_ request: ServerRequest, _ labels: Labels, by difference: Int) {
-        let isLong = request.info.isLongRunning
-        let isMutating = !["get", "list", "watch", "head", "options"].contains(request.info.verb)
-        self.state.withLock { state in
-            if isLong {
-                let count = state.longRunning[labels, default: 0] + difference
-                state.longRunning[labels] = count == 0 ? nil : count
-            } else {
-                state.inflight[isMutating, default: 0] += difference
-            }
+        guard !request.info.isLongRunning else {
+            return self.longRunning.add(difference, to: labels.values(after: Self.component))
         }
-    }
-
-    func write(to writer: inout MetricsWriter) {
-        let state = self.state.withLock { $0 }
-        writer.add(
-            "apiserver_current_inflight_requests",
-            .gauge,
-            "Requests in flight, except long-running ones.",
-            [(true, "mutating"), (false, "readOnly")].map {
-                (MetricsWriter.label("request_kind", $0.1), state.inflight[$0.0] ?? 0)
-            }
-        )
-        writer.add(
-            "apiserver_longrunning_requests",
-            .gauge,
-            "Watches, logs and connections that are open.",
-            state.longRunning.map { ($0.key.text(dryRun: false), $0.value) }
-        )
-        writer.add(
-            "apiserver_request_duration_seconds",
-            "Request latency, except for long-running requests.",
-            state.durations.map { ($0.key.text(), $0.value) }
-        )
-        writer.add(
-            "apiserver_request_total",
-            .counter,
-            "Requests by verb, resource and code.",
-            state.total.map { ($0.key.text(code: true), $0.value) }
-        )
-        writer.add(
-            "apiserver_response_sizes",
-            "Response sizes of reads, in bytes.",
-            state.sizes.map { ($0.key.text(dryRun: false), $0.value) }
-        )
+        let isMutating = !["get", "list", "watch", "head", "options"].contains(request.info.verb)
+        self.inflight.add(difference, to: [isMutating ? "mutating" : "readOnly"])
     }
 
     /// Returns the verb as Kubernetes' metrics name it: the HTTP method, except for LIST, WATCH, DELETECOLLECTION,

@@ -98,8 +98,9 @@ final class APIRouter: Sendable {
         let ticket: FlowTicket?
         do {
             let seats = WorkEstimate.seats(of: request, counts: self.counts)
-            ticket = try await flow.enter(request, seats: seats)
+            ticket = try await request.notes.excusing { try await flow.enter(request, seats: seats) }
         } catch let refused as FlowRefused {
+            request.notes.reject()
             var response = StatusResponse.tooManyRequests
             response.add(refused.ticket)
             return response

@@ -53,6 +53,9 @@ struct HTTPAPIHandler: HTTPHandler {
             response.reset()
         }
         self.metrics.end(apiRequest, as: labels, sent, duration: self.clock.steady() - began)
+        if apiRequest.notes.isRejected || sent.status == 504 && response.isExpired {
+            self.metrics.countTermination(labels, code: sent.status)
+        }
         if let audit { self.router.audit?.complete(audit, sent) }
     }
 

@@ -1,0 +1,91 @@
+package import Core
+internal import Documents
+internal import KubernetesAPI
+package import KubernetesClient
+internal import Linux
+package import Logging
+package import Transport
+internal import Wire
+
+/// The secure port of the scheduler or the controller manager. Anybody may ask for its health, and those whom the API
+/// server allows the non-resource URL may read its metrics.
+package struct ComponentServer: Sendable {
+    /// The port of kube-controller-manager.
+    package static let controllerManagerPort = 10257
+    /// The port of kube-scheduler.
+    package static let schedulerPort = 10259
+
+    private let registry: MetricRegistry
+    private let health = HealthMetrics()
+    private let reviewer: AccessReviewer
+    private let clock: any WallClock
+    private let logger: Logger
+
+    /// - Parameter client: the component's client, which holds its metrics and may create reviews.
+    package init(client: KubernetesClient, clock: any WallClock, logger: Logger) {
+        self.registry = client.metrics
+        self.reviewer = AccessReviewer(client: client, clock: clock, logger: logger)
+        self.clock = clock
+        self.logger = logger
+    }
+
+    /// Runs the component, and serves for as long as it runs, whether it leads or not.
+    /// - Parameter place: nil for no server.
+    package func serve(
+        at place: (address: HTTPEndpoint, tls: TLSServerConfiguration)?,
+        while component: () async throws -> Void
+    ) async throws {
+        guard let place else { return try await component() }
+        var server = PageServer(at: [place.address]) { await self.page(at: $0, for: $1) }
+        server.tls = place.tls
+        try await withThrowingTaskGroup(of: Void.self) { [server] group in
+            group.addTask { await server.run(clock: self.clock, logger: self.logger) }
+            defer { group.cancelAll() }
+            try await component()
+        }
+    }
+
+    func page(at path: String, for request: HTTPServerRequest) async -> PageServer.Page {
+        if ["/healthz", "/livez", "/readyz"].contains(path) {
+            self.health.record("ping", type: String(path.dropFirst()), isGood: true)
+            return .init(text: "ok")
+        }
+        if let refusal = await self.refusal(of: request, path: path) { return refusal }
+        request.connection?.didAuthenticate()
+        var writer = MetricsWriter()
+        switch path {
+        case "/metrics":
+            self.registry.write(to: &writer)
+            writer.addBuildInfo()
+            writer.addProcess()
+        case "/metrics/slis": writer.addIndicators(self.health)
+        default: return .notFound
+        }
+        return .init(writer)
+    }
+
+    private func refusal(of request: HTTPServerRequest, path: String) async -> PageServer.Page? {
+        var known = self.reviewer.user(certifiedAs: request.peer)
+        if known == nil, let token = AccessReviewer.token(of: request) {
+            known = await self.reviewer.user(bearing: token)
+            if known == nil { return Self.status(401, reason: "Unauthorized", message: "Unauthorized") }
+        }
+        let (user, verb) = (known ?? AccessReviewer.anonymous, request.head.method.lowercased())
+        switch await self.reviewer.allows(user, .path(path, verb: verb)) {
+        case true?: return nil
+        case false?:
+            let message = "User \(GoSyntax.quoted(user.username)) cannot \(verb) path \(GoSyntax.quoted(path))"
+            return Self.status(403, reason: "Forbidden", message: "forbidden: " + message)
+        case nil: return Self.status(500, reason: "InternalError", message: "the SubjectAccessReview failed")
+        }
+    }
+
+    private static func status(_ code: Int, reason: String, message: String) -> PageServer.Page {
+        let status: JSONValue = [
+            "kind": "Status", "apiVersion": "v1", "metadata": [:], "status": "Failure", "message": .string(message),
+            "reason": .string(reason), "code": .integer(Int64(code)),
+        ]
+        let text = String(decoding: status.encoded, as: UTF8.self) + "\n"
+        return .init(status: code, contentType: "application/json", text: text)
+    }
+}
