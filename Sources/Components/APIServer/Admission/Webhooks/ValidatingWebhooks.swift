@@ -26,7 +26,9 @@ struct ValidatingWebhooks: AdmissionStep {
                 }
             }
             return try await seen.notes.excusing {
-                try await group.reduce(into: [Int: StatusError]()) { $0[$1.0] = $1.1 }
+                var refusals: [Int: StatusError] = [:]
+                while let (index, refusal) = try await group.next() { refusals[index] = refusal }
+                return refusals
             }
         }
         if let first = refusals.min(by: { $0.key < $1.key }) { throw first.value }
