@@ -45,21 +45,22 @@ package struct ComponentServer: Sendable {
         }
     }
 
-    func page(at path: String, for request: HTTPServerRequest) async -> PageServer.Page {
+    private func page(at path: String, for request: HTTPServerRequest) async -> PageServer.Page {
         if ["/healthz", "/livez", "/readyz"].contains(path) {
             self.health.record("ping", type: String(path.dropFirst()), isGood: true)
             return .init(text: "ok")
         }
+        // This comes before the review, so that strangers cannot fill its cache with paths and methods.
+        guard request.head.method == "GET", path == "/metrics" || path == "/metrics/slis" else { return .notFound }
         if let refusal = await self.refusal(of: request, path: path) { return refusal }
         request.connection?.didAuthenticate()
         var writer = MetricsWriter()
-        switch path {
-        case "/metrics":
+        if path == "/metrics" {
             self.registry.write(to: &writer)
             writer.addBuildInfo()
             writer.addProcess()
-        case "/metrics/slis": writer.addIndicators(self.health)
-        default: return .notFound
+        } else {
+            writer.addIndicators(self.health)
         }
         return .init(writer)
     }
@@ -70,11 +71,11 @@ package struct ComponentServer: Sendable {
             known = await self.reviewer.user(bearing: token)
             if known == nil { return Self.status(401, reason: "Unauthorized", message: "Unauthorized") }
         }
-        let (user, verb) = (known ?? AccessReviewer.anonymous, request.head.method.lowercased())
-        switch await self.reviewer.allows(user, .path(path, verb: verb)) {
+        let user = known ?? AccessReviewer.anonymous
+        switch await self.reviewer.allows(user, .path(path, verb: "get")) {
         case true?: return nil
         case false?:
-            let message = "User \(GoSyntax.quoted(user.username)) cannot \(verb) path \(GoSyntax.quoted(path))"
+            let message = "User \(GoSyntax.quoted(user.username)) cannot get path \(GoSyntax.quoted(path))"
             return Self.status(403, reason: "Forbidden", message: "forbidden: " + message)
         case nil: return Self.status(500, reason: "InternalError", message: "the SubjectAccessReview failed")
         }
