@@ -21,7 +21,8 @@ struct ServiceAccountPayload: JWTPayload {
     var exp: Int64
     var iat: Int64
     var iss: String
-    var jti: String
+    /// Nil in the tokens of Kubernetes 1.29 and earlier, which a migrated cluster still accepts.
+    var jti: String?
     var nbf: Int64
     var sub: String
     var kubernetes: Binding
@@ -31,7 +32,7 @@ struct ServiceAccountPayload: JWTPayload {
         self.exp = claims.expiresAt.nanosecondsSinceEpoch / 1_000_000_000
         self.iat = claims.issuedAt.nanosecondsSinceEpoch / 1_000_000_000
         self.iss = claims.issuer
-        self.jti = claims.tokenID
+        self.jti = claims.tokenID.isEmpty ? nil : claims.tokenID
         self.nbf = self.iat
         self.sub = claims.username
         self.kubernetes = Binding(
@@ -55,7 +56,7 @@ struct ServiceAccountPayload: JWTPayload {
             pod: self.kubernetes.pod,
             node: self.kubernetes.node,
             secret: self.kubernetes.secret,
-            tokenID: self.jti,
+            tokenID: self.jti ?? "",
             issuedAt: Instant(secondsOf: Date(timeIntervalSince1970: Double(self.iat))),
             expiresAt: Instant(secondsOf: Date(timeIntervalSince1970: Double(self.exp)))
         )

@@ -50,7 +50,7 @@ struct AccountTokens: TokenVerifier {
             user.extra[Self.extraPrefix + "node-name"] = [node.name]
             user.extra[Self.extraPrefix + "node-uid"] = [node.uid]
         }
-        user.extra[User.credentialID] = ["JTI=\(claims.tokenID)"]
+        if !claims.tokenID.isEmpty { user.extra[User.credentialID] = ["JTI=\(claims.tokenID)"] }
         return Authentication(user: user, audiences: audiences.filter(claims.audiences.contains))
     }
 
