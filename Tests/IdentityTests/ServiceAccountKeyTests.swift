@@ -28,6 +28,15 @@ struct ServiceAccountKeyTests {
         #expect(claims.username == "system:serviceaccount:default:robot")
     }
 
+    /// Kubernetes 1.29 and earlier write no `jti` claim.
+    @Test func aTokenNeedsNoID() async throws {
+        var claims = self.claims
+        claims.tokenID = ""
+        let key = try await ServiceAccountKey()
+        let token = try await key.sign(claims)
+        #expect(try await key.verify(token, issuer: self.issuer, audiences: ["vault"], now: self.now) == claims)
+    }
+
     @Test func loadedKeyVerifiesWhatTheMadeOneSigned() async throws {
         let key = try await ServiceAccountKey()
         let loaded = try await ServiceAccountKey(privateKeyPEM: key.privateKeyPEM)
