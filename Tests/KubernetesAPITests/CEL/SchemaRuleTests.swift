@@ -19,6 +19,7 @@ struct SchemaRuleTests {
     }
 
     private static let text = #"{"type":"string","rules":0}"#
+    private static let defaulted = #"{"type":"string","default":"a","rules":0}"#
     private static let record = #"{"type":"object","properties":{"a":{"type":"string","nullable":true}},"rules":0}"#
     private static let item = #""items":{"type":"object","required":["k"],"properties":{"k":{"type":"string"}}"#
     private static let keyed = #""x-kubernetes-list-type":"map","x-kubernetes-list-map-keys":["k"]"#
@@ -39,6 +40,10 @@ struct SchemaRuleTests {
         (text, ["rule": "int('x') == 1"], "program instantiation failed: type conversion error from 'string' to 'int'"),
         (record, ["rule": "true", "fieldPath": ".b"], "fieldPath must be a valid path"),
         (record, ["rule": "true", "fieldPath": "['a']"], nil),
+        (defaulted, ["rule": "self == 'a' && self == oldSelf"], nil),
+        (defaulted, ["rule": "self == 'b'"], "failed rule: self == 'b'"),
+        (defaulted, ["rule": "self != oldSelf"], "failed rule: self != oldSelf"),
+        (defaulted, ["rule": "oldSelf.hasValue()", "optionalOldSelf": true], "failed rule: oldSelf.hasValue()"),
     ]
 
     @Test(arguments: Self.declarations.indices) func isDeclared(_ index: Int) throws {

@@ -22,6 +22,16 @@ struct RuleChecker {
         return checker.errors
     }
 
+    /// Evaluates the rules on a default, both as a value that stays and as a new one. All defaults of a schema share
+    /// one budget, so they must be given to the same checker.
+    mutating func errors(ofDefault value: JSONValue, _ schema: StructuralSchema) -> [FieldError] {
+        self.errors = []
+        for old in [Optional.some(value), .none] where self.errors.isEmpty {
+            self.check(value, schema: schema, at: SchemaPlace(), old: old)
+        }
+        return self.errors
+    }
+
     /// - Parameter isUnchanged: true inside a value that equals its old one, even if `old` is not known.
     private mutating func check(
         _ value: JSONValue,

@@ -6,6 +6,7 @@ struct SchemaDeclarationRules {
     private static let types: TextSet = ["integer", "number", "boolean", "string", "object", "array"]
 
     private var errors: [FieldError] = []
+    private var ruleChecker = RuleChecker()
 
     static func errors(_ schema: JSONValue, _ path: FieldPath) -> [FieldError] {
         var rules = Self()
@@ -80,7 +81,7 @@ struct SchemaDeclarationRules {
         return children
     }
 
-    /// Checks that a default is valid against its own schema and has no unknown fields.
+    /// Checks that a default is valid against its own schema and rules, and has no unknown fields.
     private mutating func checkDefault(_ schema: JSONValue, _ path: FieldPath) {
         guard let standard = schema["default"] else { return }
         let structural = StructuralSchema(schema)
@@ -95,7 +96,10 @@ struct SchemaDeclarationRules {
         var full = standard
         SchemaDefaulter.apply(to: &full, structural)
         let place = path.child("default")
-        for error in SchemaValidator.errors(full, structural) {
+        var errors = SchemaValidator.errors(full, structural)
+        // Rules that do not compile have been reported already.
+        if errors.isEmpty, self.errors.isEmpty { errors = self.ruleChecker.errors(ofDefault: standard, structural) }
+        for error in errors {
             let field = error.field.isRoot ? place : FieldPath("\(place).\(error.field)")
             self.errors.append(FieldError(error.code, field, error.value, error.detail))
         }
