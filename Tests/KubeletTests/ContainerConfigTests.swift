@@ -169,6 +169,13 @@ struct ContainerConfigTests {
         #expect(resources.oomScoreAdj == example.oomScoreAdjust)
     }
 
+    @Test(arguments: [true, false]) func theOOMKillerEndsAWholeContainerWhereItCan(_ isWhole: Bool) {
+        var node = SimulatedPod.node
+        node.killsContainersWhole = isWhole
+        let resources = ContainerResources.make(CoreV1.Container(), quality: .bestEffort, node: node)
+        #expect(resources.unified["memory.oom.group"] == (isWhole ? "1" : nil))
+    }
+
     @Test func resourcesBecomeSharesAndQuota() {
         var container = CoreV1.Container()
         container.resources.requests["cpu"] = Resource.Quantity(Quantity(milli: 250))

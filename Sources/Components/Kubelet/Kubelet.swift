@@ -63,6 +63,8 @@ package final class Kubelet: Sendable {
             runtimeName: version.runtimeName
         )
         node.features = configuration.features
+        node.killsContainersWhole =
+            try !configuration.killsSingleProcessForMemory && CgroupLayout(LinuxSystemCalls().mountTable()).isUnified
         let session = try KubeletSession(
             configuration: configuration,
             client: self.client,

@@ -43,6 +43,7 @@ struct KubeletConfigurationField {
             ("cgroupRoot", "cgroup-root", .text),
             ("cgroupsPerQOS", "cgroups-per-qos", .flag),
             ("cpuCFSQuota", "cpu-cfs-quota", .flag),
+            ("singleProcessOOMKill", "single-process-oom-kill", .flag),
             ("enforceNodeAllocatable", "enforce-node-allocatable", .list),
             ("kubeReserved", "kube-reserved", .pairs("=")),
             ("systemReserved", "system-reserved", .pairs("=")),

@@ -13,6 +13,8 @@ struct KubeletCgroupFlags: ParsableArguments {
     @Option(help: "Parent of kubepods, the cgroup of all pods.") var cgroupRoot = ""
     @Option(help: "Give pods cgroups grouped by QoS class: true or false.") var cgroupsPerQos = true
     @Option(help: "Enforce CPU limits with CFS quota: true or false.") var cpuCfsQuota = true
+    @Option(help: "On cgroup v2, kill one process for memory instead of its whole container: true or false.")
+    var singleProcessOomKill = false
     @Option(help: "PID limit per pod (processes and threads); -1 for no limit.") var podMaxPids: Int64 = -1
     @Option(
         help: """
@@ -32,6 +34,7 @@ struct KubeletCgroupFlags: ParsableArguments {
         configuration.cgroupRoot = self.cgroupRoot.isEmpty ? "/" : self.cgroupRoot
         configuration.groupsPods = self.cgroupsPerQos
         configuration.enforcesCPULimits = self.cpuCfsQuota
+        configuration.killsSingleProcessForMemory = self.singleProcessOomKill
         configuration.podProcessesMax = self.podMaxPids
         configuration.kubeReservedCgroup = self.kubeReservedCgroup
         configuration.systemReservedCgroup = self.systemReservedCgroup

@@ -81,6 +81,8 @@ extension Kubelet {
         package var hasOtherNodes = true
         /// True if the CPU limits of containers and pods are enforced.
         package var enforcesCPULimits = true
+        /// True if the OOM killer ends a single process of a container on cgroup v2 too, as it always does on v1.
+        package var killsSingleProcessForMemory = false
         /// The maximum number of processes and threads per pod; -1 for no per-pod limit.
         package var podProcessesMax: Int64 = -1
 

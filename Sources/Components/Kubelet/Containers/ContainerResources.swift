@@ -32,6 +32,7 @@ enum ContainerResources {
             // A swap limit that equals the memory limit allows no swap.
             resources.memorySwapLimitInBytes = memoryLimit
         }
+        if node.killsContainersWhole { resources.unified["memory.oom.group"] = "1" }
         resources.hugepageLimits = limits.sorted { $0.key < $1.key }.compactMap { name, quantity in
             guard let size = Self.hugePageSize(name) else { return nil }
             return CRI.HugepageLimit {

@@ -13,6 +13,8 @@ struct NodeFacts: Hashable, Sendable {
     var runtimeName: String
     /// The feature gates that apply to the pods.
     var features = FeatureGates()
+    /// True if the OOM killer ends all processes of a container together, which only cgroup v2 can.
+    var killsContainersWhole = false
 
     init(
         name: String,

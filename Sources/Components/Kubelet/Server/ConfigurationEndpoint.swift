@@ -29,6 +29,7 @@ struct ConfigurationEndpoint {
             "cgroupsPerQOS": .bool(configuration.groupsPods),
             "cgroupDriver": .string(configuration.cgroupDriver.rawValue),
             "cpuCFSQuota": .bool(configuration.enforcesCPULimits),
+            "singleProcessOOMKill": .bool(configuration.killsSingleProcessForMemory),
             "podPidsLimit": .integer(configuration.podProcessesMax),
             "enforceNodeAllocatable": .array(self.enforcement),
             "healthzPort": .integer(Int64(configuration.healthzPort ?? 0)),
