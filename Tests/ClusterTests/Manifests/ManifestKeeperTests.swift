@@ -28,7 +28,7 @@ struct ManifestKeeperTests {
     @Test func objectsAreAppliedKeptAndPruned() async throws {
         try await ManifestScene.run { scene in
             let kept = Self.map("kept", metadata: "annotations: {martlet.io/prune: 'false'}")
-            try scene.write("a/1.yaml", Self.map("x"), Self.map("y", metadata: "namespace: shop"), Self.map("z"), kept)
+            try scene.write("a/1.yaml", Self.map("x"), Self.map("w", metadata: "namespace: shop"), Self.map("z"), kept)
             try scene.write("a/2.yaml", Self.namespace, "{apiVersion: example.com/v1, kind: Cat, metadata: {name: c}}")
             try scene.write("a/static.yaml", Self.pod)
             #expect(try await scene.settle() == ["the Cat c of 2.yaml is not applied"])
@@ -37,7 +37,7 @@ struct ManifestKeeperTests {
             #expect(await scene.has("\(Self.maps)/x"))
 
             // The namespace is still needed, and `z` has only moved.
-            try scene.write("a/1.yaml", Self.map("y", metadata: "namespace: shop"))
+            try scene.write("a/1.yaml", Self.map("w", metadata: "namespace: shop"))
             try scene.write("a/3.yaml", Self.map("z", "two"))
             try Files.remove("\(scene.root)/a/2.yaml")
             #expect(try await scene.settle() == [])

@@ -59,7 +59,9 @@ struct ManifestObject: Sendable {
         return try values.enumerated().map { index, value in
             func text(_ member: JSONValue?, _ field: String) throws -> String {
                 guard let text = member?.string?.nonEmpty else {
-                    throw BootstrapError(.file, "its object number \(index + 1) has no \(field)")
+                    // YAML reads some words as other types, such as `y` and `1e3`.
+                    let lack = (member ?? "") == "" ? "no \(field)" : "a \(field) that needs quotes"
+                    throw BootstrapError(.file, "its object number \(index + 1) has \(lack)")
                 }
                 return text
             }
