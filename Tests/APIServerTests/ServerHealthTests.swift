@@ -60,8 +60,10 @@ struct ServerHealthTests {
             #expect(try await server.send("GET", "/livez/nothing").status == 404)
             let indicators = try await server.send("GET", "/metrics/slis").text
             #expect(indicators.contains(#"kubernetes_healthcheck{name="etcd",type="readyz"} 1"#))
-            #expect(indicators.contains(#"kubernetes_healthchecks_total{name="etcd",status="success",type="livez"} 1"#))
-            #expect(!indicators.contains(#"name="log",type="readyz""#) && !indicators.contains("nothing"))
+            #expect(indicators.contains(#"kubernetes_healthchecks_total{name="etcd",status="success",type="livez"} 2"#))
+            // No client has asked for this check, so the scrape itself has run it.
+            #expect(indicators.contains(#"kubernetes_healthchecks_total{name="log",status="success",type="readyz"} 1"#))
+            #expect(!indicators.contains("nothing"))
         }
     }
 

@@ -88,6 +88,13 @@ struct HealthEndpoint: Sendable {
         return Self.answer(text + "\(first) check passed\n")
     }
 
+    /// Runs and records the checks that a kubelet would probe, since none probes this server.
+    func probe() async {
+        for root in ["livez", "readyz"] {
+            for check in await self.checks(root) { self.metrics.record(check.name, type: root, isGood: check.isGood) }
+        }
+    }
+
     private static func answer(_ text: String, status: Int = 200) -> ServerResponse {
         var response = ServerResponse.text(text, status: status)
         response.headers.append("x-content-type-options", "nosniff")

@@ -12,12 +12,14 @@ struct MetricsEndpoint: Sendable {
     let audit: AuditTrail?
     let files: ReloadedFiles
 
-    func respond(_ request: ServerRequest, health: HealthMetrics) -> ServerResponse? {
+    func respond(_ request: ServerRequest, health: HealthEndpoint) async -> ServerResponse? {
         guard request.method == "GET" || request.method == "HEAD" else { return nil }
         var writer = MetricsWriter()
         switch request.info.path {
         case "/metrics": self.write(to: &writer)
-        case "/metrics/slis": writer.addIndicators(health)
+        case "/metrics/slis":
+            await health.probe()
+            writer.addIndicators(health.metrics)
         default: return nil
         }
         var response = ServerResponse.text(writer.text)

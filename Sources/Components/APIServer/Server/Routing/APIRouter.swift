@@ -143,7 +143,7 @@ final class APIRouter: Sendable {
         if let response = try await self.openAPI.respond(request) { return response }
         if let response = try await self.discovery.respond(request) { return response }
         if let response = self.issuer.respond(request) { return response }
-        if let response = self.metrics.respond(request, health: self.health.metrics) { return response }
+        if let response = await self.metrics.respond(request, health: self.health) { return response }
         return try await self.customMetrics.respond(request) ?? Self.missing(request.info)
     }
 
