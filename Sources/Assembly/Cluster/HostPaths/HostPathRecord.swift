@@ -8,7 +8,7 @@ internal import Linux
 ///     file /opt/cni/bin/bridge VERSION VERSION-OF-ITS-SOURCE
 ///     network /etc/cni/net.d
 struct HostPathRecord: Sendable {
-    /// What the node has made at a path.
+    /// The kind of an entry.
     enum Kind: String {
         case directory, mount, file
         /// The pod network's configuration, in a directory that others write to as well.
