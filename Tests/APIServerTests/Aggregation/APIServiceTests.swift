@@ -74,7 +74,9 @@ struct APIServiceTests {
         try await TestServer.run { server in
             let all = try await server.send("GET", AggregationTests.path)
             let items = all["items"]?.array ?? []
-            let expected = ResourceRegistry.builtIn.groups.filter { $0.group != "apiregistration.k8s.io" }
+            // The name of the metrics API stays free for metrics-server's chart.
+            let unannounced = ["apiregistration.k8s.io", "metrics.k8s.io"]
+            let expected = ResourceRegistry.builtIn.groups.filter { !unannounced.contains($0.group) }
                 .map { "\($0.version).\($0.group)" }
             #expect(Set(items.compactMap { $0["metadata"]?["name"]?.string }) == Set(expected))
             let core = try await server.send("GET", AggregationTests.path + "/v1.")
