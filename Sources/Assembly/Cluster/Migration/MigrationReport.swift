@@ -72,6 +72,8 @@ struct MigrationReport {
             (options.skippedPhases.contains(.proxy), "The built-in service proxy is off, in favour of the cluster's."),
             (self.cluster.hasDNS, "The built-in DNS server is not used until you delete the Service kube-dns."),
             (!options.addOns.ingress.isEnabled, "The built-in ingress is off, in favour of the cluster's."),
+            (options.addOns.ingress.isEnabled, "The built-in ingress serves Ingresses at the nodes' addresses."),
+            (options.addOns.balancer.isEnabled, "Services of type LoadBalancer get addresses from Martlet."),
             (options.addOns.volumes.isEnabled, "The StorageClass standard is added, as the default if there is none."),
             (self.encryptionPath == nil, "Secrets will be encrypted at rest."),
             (self.distribution == .k3s, "The server CA also signs new client certificates. Former ones stay valid."),
