@@ -106,6 +106,14 @@ final class HostPathsTests {
         #expect(expected.allSatisfy { $0.message.contains("networking.backend: none") })
     }
 
+    @Test func aProvidersRoutesAreNotTakenForTheMachines() {
+        let conflict = HostPathConflict.provider(path: "/etc/cni/net.d/10-flannel.conflist", plugin: "flannel")
+        var facts = HostFacts()
+        facts.rangeCollisions = ["--pod-cidr 10.244.0.0/16 overlaps 10.244.0.0/32 of flannel.1"]
+        facts.pathConflicts = [conflict]
+        #expect(facts.findings == [conflict.finding])
+    }
+
     @Test(.long, .isolatedMachine) func podsFindTheUsualPathsUntilTheReset() throws {
         let output = try IsolatedMachine.run(ShellScript.text("HostPaths/pods-find-the-usual-paths-until-the-reset"))
         KubectlScript.compare(

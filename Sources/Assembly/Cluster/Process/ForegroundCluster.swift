@@ -2,6 +2,7 @@ internal import Core
 internal import Glibc
 internal import Linux
 internal import Logging
+internal import Runtime
 internal import Transport
 
 /// Runs a node until it is told to end: this process supervises, and forks one process for each `ProcessRole`.
@@ -67,10 +68,12 @@ struct ForegroundCluster {
             // This runs in a separate process, because it switches to the invoking user and reads that user's file.
             try? ForkedProcess.run { [options, console] in console.line(ready + UserKubeconfig.offer(options)) }
         }
+        let directory = self.options.networkDirectory
         if self.options.hasExternalNetwork {
-            self.console.line("The Node is NotReady until a CNI provider has configured /etc/cni/net.d.")
+            if NetworkConfigurations(directory: directory).summaries.isEmpty {
+                self.console.line("The Node is NotReady until a CNI provider has configured \(directory).")
+            }
         } else if self.options.externalRuntime != nil {
-            let directory = self.options.networkDirectory
             self.console.line("The Node is NotReady unless the runtime reads its CNI configuration from \(directory).")
         }
         if let report = self.report { ReadyReport.send(to: report) }

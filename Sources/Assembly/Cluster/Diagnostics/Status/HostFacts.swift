@@ -80,7 +80,9 @@ struct HostFacts: Codable, Sendable {
                 )
             )
         }
-        findings += self.rangeCollisions.map {
+        // A CNI provider's links and routes lie in the pod range too, and have a finding of their own.
+        let hasProvider = self.pathConflicts.contains { if case .provider = $0 { true } else { false } }
+        findings += (hasProvider ? [] : self.rangeCollisions).map {
             Finding(
                 $0,
                 cause: "the machine has joined a network or VPN with those addresses; it or the pods cannot reach them",
