@@ -1,3 +1,5 @@
+import ArgumentParser
+import Core
 import Foundation
 import Identity
 import Linux
@@ -9,7 +11,15 @@ import Testing
 /// The host's part in a cluster of `martlet up --nodes`: its ports, its files, and the commands for all nodes.
 struct LocalClusterTests {
     private static func options(in directory: String) throws -> ClusterOptions {
-        try ClusterOptions(flags: ["--data-dir": directory, "--node-ip": "192.0.2.1", "--nodes": "2"])
+        var options = ClusterOptions(
+            nodeName: "host",
+            nodeAddress: "192.0.2.1",
+            podRange: try #require(CIDR("10.244.0.0/16")),
+            serviceRange: try #require(CIDR("10.96.0.0/12"))
+        )
+        options.dataDirectory = directory
+        options.localNodes = try LocalCluster.Flags.parse(["--nodes", "2"]).shape(families: [.ipv4])
+        return options
     }
 
     private static func withHost(_ body: (_ host: ClusterOptions, _ node: ClusterOptions) throws -> Void) throws {
@@ -99,16 +109,21 @@ struct LocalClusterTests {
         KubectlScript.compare(try IsolatedMachine.run(ShellScript.localCluster + script), expected)
     }
 
-    @Test(.isolatedMachine, .long, .needs("/usr/bin/etcdctl", "/usr/bin/pgrep"))
-    func allNodesAreUpgradedAndRestored() throws {
-        let script = ShellScript.text("LocalCluster/all-nodes-are-upgraded-and-restored")
-        let members = "node-1 voter\nnode-2 voter"
+    @Test(.isolatedMachine, .long, .needs("/usr/bin/pgrep")) func allNodesAreUpgraded() throws {
+        let output = try IsolatedMachine.run(ShellScript.text("LocalCluster/all-nodes-are-upgraded"))
+        KubectlScript.compare(output, ["plan": "node-1, node-2", "programs": "new", "pods": "same", "published": "ok"])
+    }
+
+    @Test(.isolatedMachine, .long, .needs("/usr/bin/etcdctl"), arguments: [true, false])
+    func allNodesAreRestored(afterReset: Bool) throws {
+        let script = ShellScript.text("LocalCluster/all-nodes-are-restored", variables: ["resets": "\(afterReset)"])
         let expected = [
             "backup": "saved revision",
-            "upgraded": "node-1, node-2, node-3\nnew\nsame pods",
             "damaged": "is damaged\nconfigmap/after\nconfigmap/before",
-            "restored": "configmap/before\n\(members)\nok",
-            "after a reset": "of another cluster\nconfigmap/before\n\(members)\nok",
+            "restored": "configmap/before",
+            "warnings": afterReset ? "1" : "0",
+            "members": "node-1 voter\nnode-2 voter",
+            "worker": "ok",
         ]
         KubectlScript.compare(try IsolatedMachine.run(ShellScript.localCluster + script), expected)
     }

@@ -19,8 +19,6 @@ package struct LocalClusterKeeper {
     private static let hostNamesMax = 64
 
     private var cluster: LocalCluster
-    /// The flags that `cluster` was made from; nil before the first pass.
-    private var flags: [String: String]?
     private let logger: Logger
     private var publisher: PortPublisher
     private var firewall: FirewallKeeper
@@ -101,10 +99,9 @@ package struct LocalClusterKeeper {
 
     private mutating func followSettings() throws {
         let directory = self.cluster.options.dataDirectory
-        let flags = DirectoryMarker.read(in: directory)?.flags
-        guard flags != self.flags else { return }
+        let flags = DirectoryMarker.read(in: directory)?.flags.filter { Setting.isSet($0.key, to: $0.value) }
+        guard flags != self.cluster.options.givenFlags else { return }
         self.cluster = try LocalCluster(installed: InstalledNode.options(in: directory))
-        self.flags = flags
     }
 
     /// Returns the ports to publish, each with the running nodes that may serve it.
