@@ -60,6 +60,8 @@ struct KubeletCounters: Sendable {
             labels: ["migrated", "operation_name", "status", "volume_plugin"],
             bounds: [0.1, 0.25, 0.5, 1, 2.5, 5, 10, 15, 25, 50, 120, 300, 600]
         )
+        // An alert on the rate would miss the first eviction if its series began with it.
+        for signal in EvictionSignal.allCases { self.evictions.add(0, to: [signal.rawValue]) }
     }
 
     /// Drops the probe counters of a pod that is gone.
