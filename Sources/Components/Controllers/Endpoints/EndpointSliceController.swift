@@ -35,8 +35,16 @@ package struct EndpointSliceController: Controller {
                 zones[name] = node?.metadata.labels[TopologyHints.zoneLabel]
             }
             let hints = TopologyHints.zones(of: endpoints, for: service, zones: zones, in: world)
-            let plan = SlicePlan(service: service, addressType: family.addressType, zones: zones, hints: hints)
-            writes += plan.writes(for: endpoints, present: present.filter { $0.addressType == family.addressType })
+            let slices = present.filter { $0.addressType == family.addressType }
+            let serving = slices.flatMap(\.endpoints).filter { $0.conditions.serving == true }
+            let plan = SlicePlan(
+                service: service,
+                addressType: family.addressType,
+                zones: zones,
+                hints: hints,
+                shownAsServing: Set(serving.compactMap { $0.targetRef?.uid })
+            )
+            writes += plan.writes(for: endpoints, present: slices)
         }
         return Reconciliation(writes + present.filter { !types.contains($0.addressType) }.map { .delete($0) })
     }

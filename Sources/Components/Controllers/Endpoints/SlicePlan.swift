@@ -15,6 +15,8 @@ struct SlicePlan {
     let zones: [String: String]
     /// The zones that endpoints shall serve, by their pods' uids.
     let hints: [String: String]
+    /// The uids of the pods that the present slices show as serving.
+    let shownAsServing: Set<String>
 
     /// The writes that turn the present slices into ones that say what `endpoints` says.
     func writes(for endpoints: [PodEndpoint], present: [DiscoveryV1.EndpointSlice]) -> [Write] {
@@ -80,17 +82,20 @@ struct SlicePlan {
         slice.addressType = self.addressType
         slice.ports = ports.map(\.inSlice)
         slice.endpoints = endpoints.map(self.endpoint)
-        if let present, let time = Self.triggerTime(of: endpoints, after: present) {
+        if let time = self.triggerTime(of: endpoints) {
             slice.metadata.annotations[DiscoveryV1.EndpointSlice.triggerTimeAnnotation] =
                 TimeText.encode(seconds: time.secondsSinceEpoch)
         }
         return slice
     }
 
-    /// Returns the time of the earliest change of a pod's readiness that a slice does not show yet.
-    private static func triggerTime(of endpoints: [PodEndpoint], after slice: DiscoveryV1.EndpointSlice) -> Instant? {
-        let serving = Set(slice.endpoints.filter { $0.conditions.serving == true }.compactMap { $0.targetRef?.uid })
-        return endpoints.filter { $0.isServing != serving.contains($0.target.uid) }.compactMap(\.servingChangedAt).min()
+    /// Returns the time of the earliest change of readiness that no slice shows yet, but none before the Service's
+    /// creation.
+    private func triggerTime(of endpoints: [PodEndpoint]) -> Instant? {
+        let changed = endpoints.filter { $0.isServing != self.shownAsServing.contains($0.target.uid) }
+        return changed.compactMap(\.servingChangedAt).min().map {
+            max($0, self.service.metadata.creationTimestamp.instant)
+        }
     }
 
     private func endpoint(_ endpoint: PodEndpoint) -> DiscoveryV1.Endpoint {
