@@ -97,6 +97,23 @@ struct MigrationTests {
         #expect(settings.dropped == ["k3s --selinux"])
     }
 
+    @Test(arguments: [Distribution.kubeadm, .k3s])
+    func theFlagsThatAWorkerReportsDoNotCount(distribution: Distribution) throws {
+        let objects = try ["agent", "here", "server"].flatMap { name in
+            var node = CoreV1.Node { $0.metadata.name = name }
+            if name == "server" { node.metadata.labels[NodeRegistration.controlPlaneLabel] = "" }
+            node.metadata.annotations["k3s.io/node-args"] =
+                #"["server","--kube-apiserver-arg=oidc-client-id=\#(name)"]"#
+            let pod = """
+                {"metadata":{"namespace":"kube-system","annotations":{"kubernetes.io/config.mirror":"a"}},
+                 "spec":{"nodeName":"\(name)",
+                  "containers":[{"name":"kube-apiserver","args":["--oidc-client-id=\(name)"]}]}}
+                """
+            return [node.underlying, try Message(CoreV1.Pod.schema, json: Array(pod.utf8))]
+        }
+        #expect(try self.settings(objects, of: distribution).flags[Self.server + "oidc-client-id"] == "server")
+    }
+
     @Test func theTextsOfKubeadmAreKept() {
         var found = CoreV1.ConfigMap { $0.data = ["kubelet": "former"] }
         JoinObjects.correct(&found, to: CoreV1.ConfigMap { $0.data = ["kubelet": "own"] })

@@ -25,8 +25,6 @@ struct FormerCluster {
     private(set) var authorityPEM: String?
     /// kubeadm's ClusterConfiguration.
     private(set) var kubeadm = JSONValue.null
-    /// The flags of a k3s server, including those of its configuration file.
-    private(set) var k3sArguments: [Argument] = []
     /// The DaemonSet that writes a CNI configuration, as `namespace/name`.
     private(set) var networkProvider: String?
     /// True if there is the DaemonSet `kube-proxy`.
@@ -35,12 +33,17 @@ struct FormerCluster {
     private(set) var hasDNS = false
     /// True if there is an IngressClass.
     private(set) var hasIngressClass = false
-    /// The flags in the mirror pods of the control plane, by component.
-    private var mirrored: [String: [Argument]] = [:]
+    /// The flags that nodes report in their mirror pods and annotations, by program and by node.
+    private var reported: [String: [String: [Argument]]] = [:]
+    /// The Nodes with the label of a control plane, which a node cannot give itself.
+    private var controlPlanes: Set<String> = []
     /// The name of this machine's node, whose flags are preferred if there were several control planes.
     private let nodeName: String
 
     init(nodeName: String) { self.nodeName = nodeName }
+
+    /// The flags of a k3s server, including those of its configuration file.
+    var k3sArguments: [Argument] { self.reportedArguments(of: "k3s") ?? [] }
 
     /// Takes note of an object of any kind.
     mutating func add(_ object: Message) {
@@ -59,7 +62,7 @@ struct FormerCluster {
 
     /// The flags of a component of kubeadm's. Its mirror pod is preferred, since manifests are often edited by hand.
     func arguments(of component: String, section: String) -> [Argument] {
-        if let mirrored = self.mirrored[component] { return mirrored }
+        if let mirrored = self.reportedArguments(of: component) { return mirrored }
         // They are a map in `v1beta3`, and a list in `v1beta4`.
         let extra = self.kubeadm[section]?["extraArgs"]
         let pairs = extra?.object?.members.map { Argument(name: $0.key, value: $0.value.string ?? $0.value.text) }
@@ -83,23 +86,34 @@ struct FormerCluster {
         return arguments
     }
 
+    /// Any node can claim to run a program, and flags such as `--oidc-issuer-url` would make it an administrator. So
+    /// only control planes count, if the cluster has marked any.
+    private func reportedArguments(of program: String) -> [Argument]? {
+        let trusted = self.reported[program]?.filter {
+            self.controlPlanes.isEmpty || self.controlPlanes.contains($0.key)
+        }
+        return trusted?[self.nodeName] ?? trusted?.min { $0.key < $1.key }?.value
+    }
+
     private mutating func add(_ node: CoreV1.Node) {
         self.nodes[node.metadata.name] = node.spec.podCIDRs.compactMap(CIDR.init(network:))
         let addresses = node.status.addresses.filter { $0.type == .internalIP }.map(\.address)
         self.nodeNames.formUnion([node.metadata.name] + addresses)
-        guard self.k3sArguments.isEmpty || node.metadata.name == self.nodeName,
-            let text = node.metadata.annotations["k3s.io/node-args"],
+        if node.metadata.labels[NodeRegistration.controlPlaneLabel] != nil {
+            self.controlPlanes.insert(node.metadata.name)
+        }
+        guard let text = node.metadata.annotations["k3s.io/node-args"],
             let words = (try? JSONParser.parse(Array(text.utf8)))?.array?.compactMap(\.string), words.first == "server"
         else { return }
-        self.k3sArguments = Self.arguments(in: words)
+        self.reported["k3s", default: [:]][node.metadata.name] = Self.arguments(in: words)
     }
 
     private mutating func add(_ pod: CoreV1.Pod) {
         guard pod.isMirror, pod.metadata.namespace == "kube-system", let container = pod.spec.containers.first,
-            Self.components.contains(where: { $0.name == container.name }),
-            self.mirrored[container.name] == nil || pod.spec.nodeName == self.nodeName
+            Self.components.contains(where: { $0.name == container.name })
         else { return }
-        self.mirrored[container.name] = Self.arguments(in: container.command + container.args)
+        let arguments = Self.arguments(in: container.command + container.args)
+        self.reported[container.name, default: [:]][pod.spec.nodeName] = arguments
     }
 
     private mutating func add(_ map: CoreV1.ConfigMap) {
