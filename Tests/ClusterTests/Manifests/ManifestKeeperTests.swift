@@ -25,6 +25,12 @@ struct ManifestKeeperTests {
         #expect(texts.map { StaticPodFile(Array($0.utf8)) } == [.pod, .pod, .otherObjects, .otherObjects, .malformed])
     }
 
+    @Test func theNumberOfClaimsIsLimited() {
+        let text = (0...ManifestClaims.countMax).map { "node-\($0)=1" }.joined(separator: ",")
+        let object: JSONValue = ["metadata": ["annotations": [ManifestClaims.annotation: .string(text)]]]
+        #expect(ManifestClaims(of: object).times.count == ManifestClaims.countMax)
+    }
+
     @Test func objectsAreAppliedKeptAndPruned() async throws {
         try await ManifestScene.run { scene in
             let kept = Self.map("kept", metadata: "annotations: {martlet.io/prune: 'false'}")

@@ -7,13 +7,16 @@ internal import Documents
 /// different copies do not overwrite each other, and the last one to lose the object from its files deletes it.
 struct ManifestClaims: Equatable, Sendable {
     static let annotation = "martlet.io/manifests"
+    /// The limit on the claims that are read. Each costs a request, and whoever may edit the object can add some.
+    static let countMax = 64
 
     /// The modification time of each node's file, in seconds since the epoch.
     var times: [String: Int] = [:]
 
     /// Reads the claims of an object; there are none if it is nil.
     init(of object: JSONValue?) {
-        for entry in (object?["metadata"]?["annotations"]?[Self.annotation]?.string ?? "").split(separator: ",") {
+        let text = object?["metadata"]?["annotations"]?[Self.annotation]?.string ?? ""
+        for entry in text.split(separator: ",").prefix(Self.countMax) {
             let parts = entry.split(separator: "=")
             if parts.count == 2 { self.times[String(parts[0])] = Int(parts[1]) }
         }
