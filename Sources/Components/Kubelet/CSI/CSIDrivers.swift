@@ -96,6 +96,11 @@ final class CSIDrivers: Sendable {
 
     private func has(_ name: String) -> Bool { self.drivers.withLock { $0[name] != nil } }
 
+    /// The plugin's name in metrics. A pod can name any driver, and each name would leave a series for good.
+    func metricName(of driver: String) -> String {
+        self.has(driver) ? "kubernetes.io/csi:\(driver)" : "kubernetes.io/csi"
+    }
+
     func driver(_ name: String) throws(OperationError) -> Driver {
         guard let driver = self.drivers.withLock({ $0[name] }) else {
             throw OperationError("driver name \(name) not found in the list of registered CSI drivers")

@@ -77,7 +77,7 @@ extension PodOperation {
             let start = self.context.clock.steady()
             defer {
                 let status = places[volume.name] == nil ? "fail-unknown" : "success"
-                let labels = ["false", "volume_mount", status, "kubernetes.io/csi:\(found.driver)"]
+                let labels = ["false", "volume_mount", status, csi.drivers.metricName(of: found.driver)]
                 self.context.counters.storageOperations.record(self.context.clock.steady() - start, for: labels)
             }
             do {
