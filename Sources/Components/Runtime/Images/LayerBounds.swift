@@ -8,11 +8,17 @@ struct LayerBounds {
     /// The number of declared bytes between two checks of the disk's free space.
     private static let stepBytes: Int64 = 64 << 20
     private static let stepEntries = 10_000
+    /// The number of implied directories between two measurements of their paths.
+    private static let stepDirectories = 1000
 
+    /// The limit on the paths of directories, which stay in memory until the layer is complete.
+    var pathBytesMax = 128 << 20
     private let room: DiskRoom
     private let subject: String
     private var bytes: Int64 = 0
     private var entries = 0
+    private var listedBytes = 0
+    private var implied = (count: 0, bytes: 0)
     private var unchecked: (bytes: Int64, entries: Int) = (0, 0)
 
     /// - Parameter subject: the name of the archive in error messages.
@@ -38,5 +44,20 @@ struct LayerBounds {
         guard self.unchecked.bytes >= Self.stepBytes || self.unchecked.entries >= Self.stepEntries else { return }
         try self.room.check(bytes: size, for: "unpacking the \(self.subject)")
         self.unchecked = (0, 0)
+    }
+
+    /// Counts the directories after an entry has been written; throws when their paths are too much.
+    /// - Parameters:
+    ///   - listed: the entry's path, if it is a directory.
+    ///   - implied: all directories so far that have no entry. One short entry can imply thousands.
+    mutating func addDirectories(listed: String?, implied: TextSet) throws {
+        self.listedBytes += listed?.utf8.count ?? 0
+        if implied.count >= self.implied.count + Self.stepDirectories {
+            self.implied = (implied.count, implied.reduce(0) { $0 + $1.utf8.count })
+        }
+        guard self.listedBytes + self.implied.bytes <= self.pathBytesMax else {
+            let text = "the paths of the \(self.subject)'s directories are longer than \(self.pathBytesMax >> 20) MiB"
+            throw RuntimeError(.corrupt, text)
+        }
     }
 }

@@ -29,6 +29,8 @@ enum LayerExtractor {
         while let entry = try reader.next() {
             try bounds.add(bytes: entry.size)
             try self.write(entry, from: reader, to: &writer, buffer)
+            let listed: String? = if case .directory = entry.kind { entry.path } else { nil }
+            try bounds.addDirectories(listed: listed, implied: writer.undescribed)
         }
         let digest = ImageDigest(try reader.finish())
         try writer.finishAll()
