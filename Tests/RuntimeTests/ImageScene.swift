@@ -17,12 +17,15 @@ final class ImageScene {
         let config: [UInt8]
         let manifest: [UInt8]
 
-        init(version: Int) {
+        /// - Parameter blob: the bytes that the manifest lists in the place of the layer that the configuration names.
+        init(version: Int, blob: [UInt8]? = nil) {
             func descriptor(_ bytes: [UInt8]) -> String {
                 #"{"digest":"\#(ImageDigest(of: bytes))","size":\#(bytes.count)}"#
             }
-            self.layer = Array(repeating: 0, count: (600 + version) << 10)
-            self.config = Array(#"{"rootfs":{"diff_ids":["\#(ImageDigest(of: self.layer))"]}}"#.utf8)
+            let content = [UInt8](repeating: 0, count: (600 + version) << 10)
+            self.layer = blob ?? content
+            let rootfs = #"{"diff_ids":["\#(ImageDigest(of: content))"]}"#
+            self.config = Array(#"{"author":"\#(ImageDigest(of: self.layer))","rootfs":\#(rootfs)}"#.utf8)
             let (config, layer) = (descriptor(self.config), descriptor(self.layer))
             self.manifest = Array(#"{"schemaVersion":2,"config":\#(config),"layers":[\#(layer)]}"#.utf8)
         }
@@ -128,9 +131,9 @@ final class ImageScene {
     }
 
     /// Returns a node's settings, with timeouts that a busy machine does not reach.
-    func settings(of node: Node, beside others: [Node]) -> ImagePeers {
+    func settings(of node: Node, beside others: [Node], mode: ImageSharing = .auto) -> ImagePeers {
         let peers = others.map(\.peer)
-        var settings = ImagePeers(mode: .auto, nodeName: node.peer.name, tls: node.tls, list: { peers }) { _, _ in }
+        var settings = ImagePeers(mode: mode, nodeName: node.peer.name, tls: node.tls, list: { peers }) { _, _ in }
         (settings.searchTimeout, settings.idleTimeout) = (.seconds(120), .seconds(120))
         return settings
     }

@@ -105,6 +105,34 @@ import Transport
         #expect(scene.takeSent() == ["manifest", "config"])
     }
 
+    @Test func anotherImageDoesNotMakeAPrivateManifestPublic() async throws {
+        let scene = try await ImageScene()
+        let (first, second) = (try await scene.node("first"), try await scene.node("second"))
+        scene.registry.image.withLock { $0 = self.old }
+        try await scene.pull("private:1", on: first, credentials: ImageScene.credentials)
+        scene.registry.image.withLock { $0 = ImageScene.Image(version: 1, blob: self.old.manifest) }
+        try await scene.pull("app:1", on: first)
+        let settings = scene.settings(of: second, beside: [first])
+        let connection = try PeerConnection(to: first.peer, settings: settings, logger: ImageScene.logger)
+        await #expect(throws: RuntimeError.self) { try await connection.manifest(ImageDigest(of: self.old.manifest)) }
+        await connection.shutdown()
+    }
+
+    @Test(arguments: [(ImageSharing.strict, false, true), (.strict, true, false), (.auto, false, false)])
+    func strictNodesVerifyAWorkersLayerFirst(mode: ImageSharing, isControlPlane: Bool, waits: Bool) async throws {
+        let scene = try await ImageScene()
+        let other = try await scene.node("other", isControlPlane: isControlPlane)
+        try await scene.add(self.old, as: "app:1", to: other)
+        scene.registry.image.withLock { $0 = self.old }
+        let own = try await scene.node("own")
+        let settings = scene.settings(of: own, beside: [other], mode: mode)
+        let peers = PeerClient(settings, resolvesNames: false, clock: SystemWallClock(), logger: ImageScene.logger)
+        let (name, logger) = ("\(scene.host)/app:1", ImageScene.logger)
+        _ = try await own.store.pull(name, from: RegistryHosts(), credentials: nil, peers: peers, logger: logger)
+        #expect(peers.distrustsSenders(of: ImageDigest(of: self.old.layer)) == waits)
+        #expect(scene.takeSent() == ["manifest"])
+    }
+
     @Test func nodesThatFailArePassedOver() async throws {
         let scene = try await ImageScene()
         let (damaged, own) = (try await scene.node("damaged", isControlPlane: true), try await scene.node("own"))

@@ -21,12 +21,11 @@ package struct ImageRecord: Codable, Sendable, Hashable {
     /// The tags and digests that other nodes may resolve; nil if the image has never had any.
     var sharedNames: [String: SharedImageName]?
 
-    /// The blobs that other nodes may fetch. Of a private image, these are not the documents whose digests the API
-    /// shows, since they lead to all the rest.
-    var sharedBlobs: [ImageDigest] {
-        guard self.sharedNames == nil else { return self.blobs }
-        let documents = [self.id, self.manifest] + self.digests.compactMap { ImageReference($0)?.digest }
-        return self.blobs.filter { !documents.contains($0) }
+    /// The blobs that no other node may fetch: a private image's documents, whose digests the API shows, and which
+    /// lead to all the rest.
+    var privateBlobs: [ImageDigest] {
+        guard self.sharedNames == nil else { return [] }
+        return [self.id, self.manifest] + self.digests.compactMap { ImageReference($0)?.digest }
     }
 
     /// Removes tags from the image.

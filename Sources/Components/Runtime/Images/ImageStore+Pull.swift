@@ -223,7 +223,8 @@ extension ImageStore {
             guard !self.content.contains(descriptor.digest) else { return nil }
             let file = try ArrivingFile(path: "\(self.paths.ingest)/blob-\(RandomID.make())")
             defer { try? Files.remove(file.path) }
-            async let unpacking = self.unpack(layer, from: file)
+            let mustWait = sources.peers?.distrustsSenders(of: descriptor.digest) == true
+            async let unpacking = self.unpack(mustWait ? nil : layer, from: file)
             do {
                 try await sources.blob(descriptor, to: file)
             } catch {

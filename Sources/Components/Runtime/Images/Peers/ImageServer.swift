@@ -52,7 +52,9 @@ package struct ImageServer: Sendable {
 
     /// The blobs that other nodes may fetch, by their keys for one node.
     private func blobs(for node: String) throws -> [String: ImageDigest] {
-        let digests = Set(try self.store.index().images.flatMap(\.sharedBlobs))
+        let images = try self.store.index().images
+        // Any manifest can list any blob of the store as a layer, so another image does not make a blob public.
+        let digests = Set(images.flatMap(\.blobs)).subtracting(images.flatMap(\.privateBlobs))
         return Dictionary(digests.map { (ImageSearch.key(of: $0, for: node), $0) }) { first, _ in first }
     }
 

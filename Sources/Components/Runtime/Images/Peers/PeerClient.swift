@@ -107,6 +107,13 @@ final class PeerClient: Sendable {
         }
     }
 
+    /// True if a blob that `locate` has looked for must be verified before it is unpacked. Otherwise a worker could
+    /// fill the disk with what a few wrong bytes unpack to.
+    func distrustsSenders(of digest: ImageDigest) -> Bool {
+        self.settings.mode == .strict
+            && self.state.withLock { $0.holders[digest] ?? [] }.contains { !$0.isControlPlane }
+    }
+
     /// Fetches a manifest or an index from one of the given nodes.
     func manifest(_ digest: ImageDigest, from nodes: [ImagePeer]) async throws -> [UInt8] {
         var bytes: [UInt8] = []
