@@ -72,6 +72,8 @@ struct ClusterDecisionTests {
         #expect(departures.departed(of: [1, 2], now: Self.now) == [])
         #expect(departures.departed(of: [1], now: Self.now + .seconds(14)) == [])
         #expect(departures.departed(of: [1, 2], now: Self.now + .seconds(15)) == [1])
+        #expect(departures.departed(of: [1], learners: [1], now: Self.now + .seconds(44)) == [])
+        #expect(departures.departed(of: [1], learners: [1], now: Self.now + .seconds(45)) == [1])
     }
 
     @Test(arguments: [("node.kubernetes.io/unschedulable", true), ("example.com/untrusted", false)])

@@ -140,14 +140,19 @@ struct StoreMembership: Sendable {
 
 /// Decides when a member that has no Node and does not answer counts as permanently gone. It does no I/O.
 struct MemberDepartures {
-    /// The time that a joining control plane has to start after it was added as a member.
+    /// The time for a voter, which the quorum counts meanwhile.
     static let gracePeriod = Duration.seconds(15)
+    /// The time that a joining control plane has to start after it was added as a learner, also on a busy machine. It
+    /// is less than the minute for which the next one waits for its turn.
+    static let learnerGracePeriod = Duration.seconds(45)
 
     private var missingSince: [UInt64: Instant] = [:]
 
     /// Returns the members in `missing` that have been missing continuously for the grace period.
-    mutating func departed(of missing: Set<UInt64>, now: Instant) -> [UInt64] {
+    mutating func departed(of missing: Set<UInt64>, learners: Set<UInt64> = [], now: Instant) -> [UInt64] {
         self.missingSince = Dictionary(uniqueKeysWithValues: missing.map { ($0, self.missingSince[$0] ?? now) })
-        return self.missingSince.filter { now - $0.value >= Self.gracePeriod }.keys.sorted()
+        return self.missingSince.filter { id, since in
+            now - since >= (learners.contains(id) ? Self.learnerGracePeriod : Self.gracePeriod)
+        }.keys.sorted()
     }
 }

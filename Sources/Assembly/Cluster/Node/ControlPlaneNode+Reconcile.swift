@@ -90,7 +90,8 @@ extension ControlPlaneNode {
                 {
                     if await !member.reaches(memberID: other.id) { missing.insert(other.id) }
                 }
-                for id in departures.departed(of: missing, now: self.clock.steady()) {
+                let learners = Set(others.filter(\.isLearner).map(\.id))
+                for id in departures.departed(of: missing, learners: learners, now: self.clock.steady()) {
                     try await member.removeMember(id: id)
                     logger.notice("removed a store member without a Node", metadata: ["id": "\(String(id, radix: 16))"])
                 }
