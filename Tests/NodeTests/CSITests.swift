@@ -266,7 +266,7 @@ import Wire
                 await KubeletMetrics(context: kubelet.context, provider: kubelet.provider, pods: kubelet.pods).text([])
             )
             let labels = #"{namespace="default",persistentvolumeclaim="claim"}"#
-            for (name, value) in [("used_bytes", 600), ("available_bytes", 400), ("inodes_used", 6)] {
+            for (name, value) in [("used_bytes", 500), ("available_bytes", 400), ("inodes_used", 6)] {
                 #expect(metrics.contains("\nkubelet_volume_stats_\(name)\(labels) \(value)\n"))
             }
             try await kubelet.delete(pod)

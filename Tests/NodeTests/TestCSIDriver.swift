@@ -113,6 +113,7 @@ final class TestCSIDriver: Sendable {
                         $0.unit = unit
                         $0.total = total
                         $0.available = total / 10 * 4
+                        $0.used = total / 10 * 5
                     }
                 }
             }

@@ -16,7 +16,7 @@ struct CELKubernetesTests {
 
     @Test(arguments: [
         "object.spec.replicas == 3 && object.spec.ratio == 0.5 && !object.spec.paused && object['a/b'] == 'c'",
-        "object.spec.list == [dyn(1), 'a'] && object.spec.none == null && !has(object.status)",
+        "object.spec.list == [dyn(1), dyn('a')] && object.spec.none == null && !has(object.status)",
         "isQuantity('1.3Gi') && !isQuantity('200K') && quantity('200M').compareTo(quantity('0.2G')) == 0",
         "quantity('50k').add(20) == quantity('50020') && quantity('50k').sub(quantity('20k')) == quantity('30k')",
         "quantity('50Mi').isGreaterThan(quantity('50M')) && quantity('50M').isLessThan(quantity('100M'))",
