@@ -241,7 +241,7 @@ let package = Package(
             .components,
             "Proxy",
             [
-                "CLinux", "Core", "Documents", "Wire", "KubernetesAPI", "Linux", "Transport", "KubernetesClient", nio,
+                "CLinux", "Core", "Documents", "Wire", "KubernetesAPI", "Linux", "Transport", "KubernetesClient",
                 "Logs", logging,
             ]
         ),

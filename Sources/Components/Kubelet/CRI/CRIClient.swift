@@ -21,9 +21,9 @@ struct CRIClient: Sendable {
         _ request: Request,
         timeout: Duration? = nil
     ) async throws(CRIError) -> Response {
-        let start = ContinuousClock.now
+        let start = SystemWallClock().steady()
         var hasFailed = false
-        defer { self.metrics.count(method.name, duration: ContinuousClock.now - start, hasFailed: hasFailed) }
+        defer { self.metrics.count(method.name, duration: SystemWallClock().steady() - start, hasFailed: hasFailed) }
         do {
             return try await self.rpc.call(method, request, timeout: timeout ?? self.timeout)
         } catch {

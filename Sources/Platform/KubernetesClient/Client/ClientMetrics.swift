@@ -23,10 +23,10 @@ struct ClientMetrics: Sendable {
     }
 
     /// Counts a request that was sent at `start`. `status` is nil if no answer came.
-    func count(_ request: APIRequest, status: Int?, start: ContinuousClock.Instant) {
+    func count(_ request: APIRequest, status: Int?, start: Instant) {
         let method = request.verb.method
         self.requests.add(to: [status?.description ?? "<error>", self.host, method])
         guard !request.isLongRunning else { return }
-        self.durations.record(ContinuousClock.now - start, for: [self.host, method])
+        self.durations.record(SystemWallClock().steady() - start, for: [self.host, method])
     }
 }

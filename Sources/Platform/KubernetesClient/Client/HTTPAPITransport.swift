@@ -77,7 +77,7 @@ package struct HTTPAPITransport: APITransport {
             }
         }
         let timeout = request.isLongRunning ? nil : Self.requestTimeout
-        let start = ContinuousClock.now
+        let start = SystemWallClock().steady()
         var status: Int?
         defer { if !Task.isCancelled { self.metrics.count(request, status: status, start: start) } }
         let response = try await self.http.execute(head, body: request.body, timeout: timeout)

@@ -6,7 +6,7 @@ final class CELTypeBindings {
 
     private var steps = 0
     private var types: [String: CELType] = [:]
-    /// What each binding replaced, so that a failed attempt can be undone.
+    /// The value that each binding replaced, so that a failed attempt can be undone.
     private var history: [(name: String, previous: CELType?)] = []
 
     /// True once the work limit is reached. From then on every type resolves to `error`.

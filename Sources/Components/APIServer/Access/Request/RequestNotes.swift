@@ -1,3 +1,4 @@
+internal import Core
 internal import Synchronization
 
 /// A request's client warnings and audit annotations. Duplicates from a retried write count once.
@@ -38,8 +39,8 @@ final class RequestNotes: Sendable {
 
     /// Runs `body`, and adds its duration to `excusedTime`.
     func excusing<Result>(_ body: () async throws -> Result) async rethrows -> Result {
-        let start = ContinuousClock.now
-        defer { self.state.withLock { $0.excusedTime += ContinuousClock.now - start } }
+        let start = SystemWallClock().steady()
+        defer { self.state.withLock { $0.excusedTime += SystemWallClock().steady() - start } }
         return try await body()
     }
 
