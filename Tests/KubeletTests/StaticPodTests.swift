@@ -45,6 +45,13 @@ struct StaticPodTests {
         #expect(mirror.metadata.annotations["kubernetes.io/config.mirror"] == pod.metadata.uid)
     }
 
+    @Test func aMirrorWithoutItsStaticPodIsAnOrphan() throws {
+        let pod = try Self.pod(Self.manifest)
+        let mirror = StaticPodManifest.mirror(of: pod, node: CoreV1.Node())
+        #expect(StaticPod.orphanedMirrors(among: [mirror, CoreV1.Pod()], known: [pod]).isEmpty)
+        #expect(StaticPod.orphanedMirrors(among: [mirror, CoreV1.Pod()], known: []) == [mirror])
+    }
+
     @Test(arguments: [
         "", "{", "kind: Service\nmetadata: {name: x}", "kind: Pod\nmetadata: {name: x}", "- 1", "kind: Pod",
     ])

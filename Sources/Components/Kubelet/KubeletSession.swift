@@ -55,7 +55,8 @@ final class KubeletSession: Sendable {
                 client: client,
                 recorder: recorder,
                 services: try informers.informer(CoreV1.Service.self),
-                node: try informers.informer(CoreV1.Node.self, fieldSelector: "metadata.name=\(node.name)")
+                node: try informers.informer(CoreV1.Node.self, fieldSelector: "metadata.name=\(node.name)"),
+                pods: try informers.informer(CoreV1.Pod.self, fieldSelector: "spec.nodeName=\(node.name)")
             )
             return ClusterParts(
                 client: client,
@@ -235,11 +236,7 @@ final class KubeletSession: Sendable {
         in group: inout ThrowingTaskGroup<Void, any Error>
     ) throws {
         let name = self.context.node.name
-        let podInformer = try cluster.informers.informer(
-            CoreV1.Pod.self,
-            fieldSelector: "spec.nodeName=\(name)"
-        )
-        podInformer.onChange { old, new in self.podChanged(old, new) }
+        cluster.api.podInformer.onChange { old, new in self.podChanged(old, new) }
         let lease = NodeLease(
             client: cluster.client,
             nodeName: name,

@@ -11,6 +11,8 @@ final class APICluster: PodCluster {
     private let serviceInformer: Informer<CoreV1.Service>
     /// The informer that watches only this kubelet's Node.
     let nodeInformer: Informer<CoreV1.Node>
+    /// The informer that watches the pods of this kubelet's Node.
+    let podInformer: Informer<CoreV1.Pod>
     /// The uids of the mirrors of static pods, by the uids of the static pods.
     private let mirrors = Mutex<[String: String]>([:])
 
@@ -18,11 +20,13 @@ final class APICluster: PodCluster {
         client: KubernetesClient,
         recorder: EventRecorder,
         services: Informer<CoreV1.Service>,
-        node: Informer<CoreV1.Node>
+        node: Informer<CoreV1.Node>,
+        pods: Informer<CoreV1.Pod>
     ) {
         self.client = client
         self.recorder = recorder
         self.serviceInformer = services
+        self.podInformer = pods
         self.nodeInformer = node
     }
 

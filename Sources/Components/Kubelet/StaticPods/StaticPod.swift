@@ -10,4 +10,10 @@ enum StaticPod {
         let source = pod.metadata.annotations[Self.sourceAnnotation]
         return source != nil && source != "api" && !pod.isMirror
     }
+
+    /// Returns the mirror pods among the API server's pods that mirror none of the known static pods.
+    static func orphanedMirrors(among pods: [CoreV1.Pod], known: [CoreV1.Pod]) -> [CoreV1.Pod] {
+        let uids = Set(known.filter(Self.isStatic).map(\.metadata.uid))
+        return pods.filter { $0.metadata.annotations[CoreV1.Pod.mirrorAnnotation].map(uids.contains) == false }
+    }
 }

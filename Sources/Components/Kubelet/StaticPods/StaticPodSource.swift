@@ -108,6 +108,26 @@ final class StaticPodSource: Sendable {
                 }
             }
             self.areShown.withLock { $0 = areShown }
+            await self.deleteOrphanedMirrors(besides: pods)
+        }
+    }
+
+    /// Deletes the mirrors whose manifests were removed while no kubelet ran. A terminating pod keeps its own.
+    private func deleteOrphanedMirrors(besides wanted: [CoreV1.Pod]) async {
+        guard let client = self.client, let cluster = self.cluster else { return }
+        let known = wanted + self.pods.pods + self.pods.skippedPods
+        for mirror in StaticPod.orphanedMirrors(among: cluster.podInformer.list(), known: known) {
+            let (namespace, name) = (mirror.metadata.namespace, mirror.metadata.name)
+            do {
+                let options = DeleteOptions(uid: mirror.metadata.uid, gracePeriodSeconds: 0)
+                try await client.delete(CoreV1.Pod.self, namespace: namespace, name: name, options)
+            } catch let error as StatusError where error.isNotFound || error.isConflict {
+                continue
+            } catch {
+                self.context.logger.failed(to: "delete mirror pod", "\(namespace)/\(name)", cause: error)
+                continue
+            }
+            self.context.logger.succeeded(to: "delete mirror pod", "\(namespace)/\(name)")
         }
     }
 
