@@ -66,12 +66,13 @@ struct ManifestKeeperTests {
                 try scene.write("a/1.yaml", text)
                 #expect(try await scene.settle() == unreadable)
             }
-            try Files.removeTree("\(scene.root)/a")
+            try Files.rename("\(scene.root)/a", to: "\(scene.root)/unmounted")
             #expect(try await scene.settle().count == 1)
+            try Files.makeDirectories("\(scene.root)/a")
+            #expect(try await scene.settle() == ["the manifests are gone from \(scene.root)/a"])
             #expect(await scene.has("\(Self.maps)/x"))
 
             // A file that is still growing prunes nothing.
-            try Files.makeDirectories("\(scene.root)/a")
             var keeper = scene.keeper()
             for length in 1...3 {
                 try scene.write("a/1.yaml", String(repeating: "#", count: length))

@@ -25,6 +25,8 @@ struct ManifestKeeper {
     /// The number of looks that have found `listing` unchanged.
     private var calmLooks = 0
     private var content = ManifestDirectory.Content()
+    /// The inode of the directory that `content` was read from.
+    private var directoryInode: UInt64?
     /// The resource version of each object after it was last applied.
     private var settled: [ManifestObject.Reference: String] = [:]
     private var record = ManifestRecord()
@@ -63,6 +65,7 @@ struct ManifestKeeper {
             if !listing.isEmpty { content = try await BlockingWork.run { directory.read(listing) } }
             guard directory.list() == listing else { return self.listing = nil }
             (self.content, self.settled) = (content, [:])
+            self.directoryInode = Files.identity(of: directory.path)?.inode
             for finding in content.findings {
                 self.logger.warning("\(finding.what)", metadata: [LogKey.error: "\(finding.cause ?? "")"])
             }
@@ -77,7 +80,7 @@ struct ManifestKeeper {
         let known = Set(wanted)
         var former = self.record.objects.filter { !known.contains($0) }
         // The record goes first, so that no object is created that a crash would make us forget.
-        try await self.save(ManifestRecord(objects: wanted + former, findings: self.record.findings))
+        try await self.save(wanted + former, findings: self.record.findings)
         var client = ManifestClient(self.client, nodeName: self.nodeName)
         var (findings, failedFiles) = (self.content.findings, Set<String>())
         for object in self.content.objects {
@@ -93,13 +96,15 @@ struct ManifestKeeper {
                 failedFiles.insert(reference.file)
             }
         }
-        // An object may have moved to a file that cannot be read, or have a successor that was refused.
-        if self.calmLooks > Self.looksPerPass, self.content.findings.isEmpty {
+        if !former.isEmpty, self.listing?.isEmpty == true, self.directoryInode != self.record.directoryInode {
+            let cause = "it is empty, and not the directory that had them, as when a file system is not mounted"
+            let remedy = "bring the files back; to prune their objects, put any other manifest there"
+            findings.append(Finding("the manifests are gone from \(self.directory.path)", cause: cause, remedy: remedy))
+        } else if self.calmLooks > Self.looksPerPass, self.content.findings.isEmpty {
+            // An object may have moved to a file that cannot be read, or have a successor that was refused.
             findings += try await self.prune(&former, except: failedFiles, with: &client)
         }
-        try await self.save(
-            ManifestRecord(objects: wanted + former, findings: Array(findings.prefix(Self.findingsMax)))
-        )
+        try await self.save(wanted + former, findings: Array(findings.prefix(Self.findingsMax)))
     }
 
     /// Prunes objects and removes them from `former`. Returns the findings about those that stay.
@@ -136,7 +141,9 @@ struct ManifestKeeper {
         return findings
     }
 
-    private mutating func save(_ record: ManifestRecord) async throws {
+    private mutating func save(_ objects: [ManifestObject.Reference], findings: [Finding]) async throws {
+        let inode = self.content.objects.isEmpty ? self.record.directoryInode : self.directoryInode
+        let record = ManifestRecord(objects: objects, findings: findings, directoryInode: inode)
         guard record != self.record else { return }
         try await BlockingWork.run { [path = self.recordPath] in try JSONFile.write(record, to: path) }
         self.record = record

@@ -8,6 +8,8 @@ struct ManifestRecord: Codable, Equatable, Sendable {
     /// The objects of the files, and those that are still to be pruned.
     var objects: [ManifestObject.Reference] = []
     var findings: [Finding] = []
+    /// The inode of the directory in which the files were last seen.
+    var directoryInode: UInt64?
 
     /// Returns an empty record if there is no file. Blocks.
     static func read(at path: String) throws -> ManifestRecord {
