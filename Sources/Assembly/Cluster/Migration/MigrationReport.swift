@@ -108,6 +108,10 @@ struct MigrationReport {
                 "These objects cannot be read, and are kept in the store below \(Migration.asidePrefix):"
                     + Self.list(self.survey.undecodable)
             )
+            remarks.append(
+                "The cluster takes those objects for deleted: it deletes what they own, and reclaims the volume of "
+                    + "such a PVC. Repair or replace them before you take the snapshot."
+            )
         }
         return remarks
     }
