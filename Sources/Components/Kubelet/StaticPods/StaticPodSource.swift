@@ -146,8 +146,8 @@ final class StaticPodSource: Sendable {
                 }
                 let options = DeleteOptions(uid: mirror.metadata.uid, gracePeriodSeconds: 0)
                 try await client.delete(CoreV1.Pod.self, namespace: namespace, name: name, options)
-            } catch let error as StatusError where error.isNotFound {
-                // The mirror pod is created below.
+            } catch let error as StatusError where error.isNotFound || error.isForbidden {
+                // The mirror pod is created below. The Node authorizer forbids reading a pod that does not exist.
             }
             let node: CoreV1.Node = try await client.get(name: self.context.node.name)
             self.adopt(try await client.create(StaticPodManifest.mirror(of: pod, node: node)), of: pod, cluster)
