@@ -27,6 +27,6 @@ echo "== runs"; until_true k get pod shop; k wait pod/shop --for condition=Ready
 echo "== status"; $M status --data-dir $D/data 2>&1 | grep -oE 'shop.yaml +2 objects|broken.tar was not imported' | tr -s ' ' | sort
 echo "== kubelet"; grep -c 'static pod manifest' $D/state/martlet.log
 echo "== import"; archive two:1 > two.tgz
-archive three:1 | $M image import --data-dir $D/data missing.tar two.tgz - 2> $D/errors | grep -oE '(two|three):1'
+archive three:1 | $M image import --data-dir $D/data missing.tar two.tgz - 2> $D/errors | grep -oE '(two|three):1' | uniq
 grep -o 'import missing.tar' $D/errors
 echo "== pruned"; rm $D/data/manifests/shop.yaml; k wait pvc/orders --for delete --timeout 2m >/dev/null; k get pods,pvc
