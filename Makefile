@@ -43,7 +43,7 @@ release_is_current = [ -x .build/release/martlet ] && [ -e $(RELEASE_STAMP) ] &&
 # Either build can end a cluster.
 BUILT_PROGRAM = $(firstword $(wildcard .build/release/martlet .build/debug/martlet) martlet)
 
-.PHONY: help deps peers test-deps build release release-bench package install docs hot-symbols test-build test test-unit test-long test-vm lint format generate bench bench-store bench-api bench-scheduler bench-scale bench-node bench-cluster bench-network soak pause simulate fuzz up stop reset
+.PHONY: help deps peers test-deps build release release-bench package install docs hot-symbols test-build test test-unit test-long test-vm lint format generate bench bench-store bench-api bench-scheduler bench-scale bench-node bench-cluster bench-network bench-scrape soak pause simulate fuzz up stop reset
 
 help: ## Print this list.
 	@sed -n 's/^\([a-z-]*\):.*## /make \1\t/p' $(MAKEFILE_LIST)
@@ -216,6 +216,9 @@ bench-cluster: peers release ## Print what nodes cost to start and join, the pod
 bench-network: peers release ## Print the costs of Services (beside those of KUBE_PROXY=path), policies, DNS and ingress; QUICK=1 for a short look.
 	$(call install,python3 openssl dnsperf dnsmasq-base)
 	$(SUDO) env QUICK=$(QUICK) KUBE_PROXY=$(KUBE_PROXY) Tests/Benchmarks/network.sh .build/release/martlet $(PARTS)
+
+bench-scrape: peers release ## Print what a scrape of a node with 100 pods costs, beside the kubelet and kube-apiserver in KUBERNETES=directory.
+	$(SUDO) Tests/Benchmarks/scrape.sh .build/release/martlet $(KUBERNETES)
 
 soak: release-bench ## Create and delete RATE pods a second and APPLICATIONS a minute on one busy node for MINUTES, and see what grows, leaks, fails or gets stuck; beside it the build BESIDE.
 	$(SUDO) .build/release/martlet-bench soak --rate $(or $(RATE),20) --minutes $(or $(MINUTES),60) \

@@ -167,7 +167,7 @@ struct KubeletFixture {
             sysctls: SysctlAllowList(),
             resources: resources
         )
-        let provider = StatsProvider(context: context, csi: csi)
+        let provider = StatsProvider(context: context, csi: csi, cgroups: CgroupLayout(try context.system.mountTable()))
         let pods = PodManager(tools: tools, admission: admission, references: nil)
         try await withThrowingTaskGroup(of: Void.self) { group in
             group.addTask { await pods.run() }

@@ -170,7 +170,8 @@ final class KubeletSession: Sendable {
     }
 
     private func makeServer() throws -> KubeletServing? {
-        let provider = StatsProvider(context: self.context, csi: self.tools.csi)
+        let cgroups = CgroupLayout(try self.context.system.mountTable())
+        let provider = StatsProvider(context: self.context, csi: self.tools.csi, cgroups: cgroups)
         let client = self.cluster?.client
         return try KubeletServing(context: self.context, provider: provider, pods: self.pods, client: client)
     }

@@ -56,6 +56,12 @@ package struct CgroupLayout: Hashable, Sendable {
         return mount.map { $0 + (group.hasPrefix("/") ? group : "/" + group) }
     }
 
+    /// The path of one of a group's files, whose name begins with its controller's: `memory.stat`.
+    package func path(_ file: String, of group: String) -> String? {
+        let controller = String(decoding: file.utf8.prefix { $0 != UInt8(ascii: ".") }, as: UTF8.self)
+        return self.directory(group, controller: controller).map { $0 + "/" + file }
+    }
+
     /// The directories of a group in every tree, without repetition.
     package func directories(_ group: String) -> [String] {
         let mounts = Set(self.controllers.values).union(self.unified.map { [$0] } ?? [])

@@ -14,49 +14,34 @@ package struct CgroupUsage: Hashable, Sendable {
 
     /// Reads a cgroup's usage from cgroup v1 or v2, whichever holds the controllers.
     package init(group: String, layout: CgroupLayout) {
-        func number(_ controller: String, _ file: String) -> UInt64? {
-            layout.directory(group, controller: controller).flatMap { Files.line("\($0)/\(file)") }.flatMap {
-                UInt64($0)
-            }
+        func number(_ file: String) -> UInt64? {
+            layout.path(file, of: group).flatMap(Files.line).flatMap { UInt64($0) }
         }
-        func table(_ controller: String, _ file: String) -> [Substring: UInt64] {
-            guard let directory = layout.directory(group, controller: controller) else { return [:] }
-            return Self.table("\(directory)/\(file)")
-        }
-        let statistics = table("memory", "memory.stat")
+        func table(_ file: String) -> CgroupTable { CgroupTable(path: layout.path(file, of: group)) }
+        let statistics = table("memory.stat")
         if layout.isUnified {
-            self.cpuNanoseconds = (table("cpu", "cpu.stat")["usage_usec"] ?? 0) &* 1000
-            self.memoryBytes = number("memory", "memory.current") ?? 0
-            self.memoryLimit = number("memory", "memory.max")
+            self.cpuNanoseconds = (table("cpu.stat")["usage_usec"] ?? 0) &* 1000
+            self.memoryBytes = number("memory.current") ?? 0
+            self.memoryLimit = number("memory.max")
             self.anonymousBytes = statistics["anon"] ?? 0
             self.inactiveFileBytes = statistics["inactive_file"] ?? 0
         } else {
-            self.cpuNanoseconds = number("cpuacct", "cpuacct.usage") ?? 0
-            self.memoryBytes = number("memory", "memory.usage_in_bytes") ?? 0
+            self.cpuNanoseconds = number("cpuacct.usage") ?? 0
+            self.memoryBytes = number("memory.usage_in_bytes") ?? 0
             // The kernel reports "no limit" as the largest multiple of the page size.
-            self.memoryLimit = number("memory", "memory.limit_in_bytes").flatMap { $0 >= 1 << 62 ? nil : $0 }
+            self.memoryLimit = number("memory.limit_in_bytes").flatMap { $0 >= 1 << 62 ? nil : $0 }
             self.anonymousBytes = statistics["total_rss"] ?? 0
             self.inactiveFileBytes = statistics["total_inactive_file"] ?? 0
         }
         self.workingSetBytes = self.memoryBytes - min(self.memoryBytes, self.inactiveFileBytes)
         self.pageFaults = statistics["pgfault"] ?? 0
         self.majorPageFaults = statistics["pgmajfault"] ?? 0
-        self.processes = number("pids", "pids.current") ?? 0
+        self.processes = number("pids.current") ?? 0
     }
 
     /// The number of OOM kills in a cgroup.
     package static func outOfMemoryKills(group: String, layout: CgroupLayout) -> UInt64 {
-        guard let directory = layout.directory(group, controller: "memory") else { return 0 }
-        return Self.table(directory + (layout.isUnified ? "/memory.events" : "/memory.oom_control"))["oom_kill"] ?? 0
-    }
-
-    /// Parses a file whose lines hold a name and a number. The result is empty if the file is missing.
-    package static func table(_ path: String) -> [Substring: UInt64] {
-        var result: [Substring: UInt64] = [:]
-        for line in (Files.line(path) ?? "").split(separator: "\n") {
-            let parts = line.split(separator: " ", maxSplits: 1)
-            if parts.count == 2 { result[parts[0]] = UInt64(parts[1]) }
-        }
-        return result
+        let file = layout.isUnified ? "memory.events" : "memory.oom_control"
+        return CgroupTable(path: layout.path(file, of: group))["oom_kill"] ?? 0
     }
 }

@@ -18,17 +18,18 @@ members_at() {
 }
 milliseconds() { echo $((${EPOCHREALTIME/./} / 1000)); }
 
-# import_image NODE NAME MEGABYTES: imports on that node alone an image that sleeps, and has so many random bytes.
-import_image() (
-    mkdir -p $D/image/bin; cd $D/image || exit; cp /bin/busybox bin; head -c "$3"MB /dev/urandom > bin/ballast
+# make_image NAME MEGABYTES: writes $D/image/image.tar, an image that sleeps and has so many random bytes.
+make_image() (
+    mkdir -p $D/image/bin; cd $D/image || exit; cp /bin/busybox bin; head -c "$2"MB /dev/urandom > bin/ballast
     tar -cf layer.tar bin
     jq -n --arg layer "sha256:$(sha256sum layer.tar | cut -c 1-64)" --arg machine "$(dpkg --print-architecture)" '{
         os: "linux", architecture: $machine, rootfs: {type: "layers", diff_ids: [$layer]},
         config: {Cmd: ["/bin/busybox", "sleep", "600"], StopSignal: "SIGKILL"}}' > config.json
-    echo '[{"Config": "config.json", "RepoTags": ["'$2'"], "Layers": ["layer.tar"]}]' > manifest.json
+    echo '[{"Config": "config.json", "RepoTags": ["'$1'"], "Layers": ["layer.tar"]}]' > manifest.json
     tar -cf image.tar manifest.json config.json layer.tar
-    at $1 image import $D/image/image.tar > log || cat log
 )
+# import_image NODE NAME MEGABYTES: imports such an image on that node alone.
+import_image() { make_image $2 $3; at $1 image import $D/image/image.tar > $D/image/log || cat $D/image/log; }
 
 # api PATH [CURL ARGUMENTS]: a request about the ConfigMaps of the default namespace, to $SERVER.
 api() {

@@ -152,9 +152,8 @@ struct ContainerMetrics {
                 pid: onHostNetwork.contains(uid) ? nil : place.pid
             )
         }
-        return try await FileThreads.run { [readings, pods, system = self.context.system] in
-            let layout = CgroupLayout(try system.mountTable())
-            return (readings + pods.values.map { Self.reading(of: $0, layout: layout) }).map { reading in
+        return try await FileThreads.run { [readings, pods, layout = self.provider.cgroups] in
+            (readings + pods.values.map { Self.reading(of: $0, layout: layout) }).map { reading in
                 var reading = reading
                 reading.details = reading.cgroup.map { CgroupDetails(group: $0, layout: layout) }
                 return reading

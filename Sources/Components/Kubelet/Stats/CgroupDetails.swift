@@ -27,35 +27,32 @@ struct CgroupDetails: Sendable {
 
     /// Reads a cgroup's files. Blocking.
     init(group: String, layout: CgroupLayout) {
-        func path(_ controller: String, _ file: String) -> String {
-            layout.directory(group, controller: controller).map { "\($0)/\(file)" } ?? ""
-        }
-        func text(_ controller: String, _ file: String) -> String? { Files.line(path(controller, file)) }
-        func number(_ controller: String, _ file: String) -> UInt64? { text(controller, file).flatMap { UInt64($0) } }
-        let memory = CgroupUsage.table(path("memory", "memory.stat"))
-        self.threads = number("pids", "pids.current")
+        func text(_ file: String) -> String? { layout.path(file, of: group).flatMap(Files.line) }
+        func number(_ file: String) -> UInt64? { text(file).flatMap { UInt64($0) } }
+        let memory = CgroupTable(path: layout.path("memory.stat", of: group))
+        self.threads = number("pids.current")
         if layout.isUnified {
             self.cacheBytes = memory["file"]
-            self.swapBytes = number("memory", "memory.swap.current")
-            self.memoryLimitBytes = text("memory", "memory.max").map { UInt64($0) ?? 0 }
+            self.swapBytes = number("memory.swap.current")
+            self.memoryLimitBytes = text("memory.max").map { UInt64($0) ?? 0 }
             // This reverses the conversion of shares (2 to 262,144) into weights (1 to 10,000).
-            self.shares = number("cpu", "cpu.weight").map { 2 + (min(max($0, 1), 10_000) - 1) * 262_142 / 9999 }
-            let limit = (text("cpu", "cpu.max") ?? "").split(separator: " ").map { UInt64($0) }
+            self.shares = number("cpu.weight").map { 2 + (min(max($0, 1), 10_000) - 1) * 262_142 / 9999 }
+            let limit = (text("cpu.max") ?? "").split(separator: " ").map { UInt64($0) }
             if limit.count == 2 { (self.quotaMicroseconds, self.periodMicroseconds) = (limit[0], limit[1]) }
-            self.disks = Self.disks(unified: text("io", "io.stat") ?? "")
+            self.disks = Self.disks(unified: text("io.stat") ?? "")
         } else {
             (self.cacheBytes, self.swapBytes) = (memory["total_cache"], memory["total_swap"])
-            self.memoryLimitBytes = number("memory", "memory.limit_in_bytes").map { $0 >= 1 << 62 ? 0 : $0 }
-            self.shares = number("cpu", "cpu.shares")
-            self.quotaMicroseconds = number("cpu", "cpu.cfs_quota_us")
-            self.periodMicroseconds = number("cpu", "cpu.cfs_period_us")
+            self.memoryLimitBytes = number("memory.limit_in_bytes").map { $0 >= 1 << 62 ? 0 : $0 }
+            self.shares = number("cpu.shares")
+            self.quotaMicroseconds = number("cpu.cfs_quota_us")
+            self.periodMicroseconds = number("cpu.cfs_period_us")
             self.disks = Self.disks(
-                operations: text("blkio", "blkio.throttle.io_serviced_recursive") ?? "",
-                bytes: text("blkio", "blkio.throttle.io_service_bytes_recursive") ?? ""
+                operations: text("blkio.throttle.io_serviced_recursive") ?? "",
+                bytes: text("blkio.throttle.io_service_bytes_recursive") ?? ""
             )
         }
         guard self.quotaMicroseconds != nil else { return }
-        let cpu = CgroupUsage.table(path("cpu", "cpu.stat"))
+        let cpu = CgroupTable(path: layout.path("cpu.stat", of: group))
         (self.periods, self.throttledPeriods) = (cpu["nr_periods"], cpu["nr_throttled"])
         self.throttledSeconds =
             cpu["throttled_usec"].map { Double($0) / 1e6 } ?? cpu["throttled_time"].map { Double($0) / 1e9 }

@@ -5,6 +5,7 @@ internal import Linux
 struct StatsProvider: Sendable {
     let context: KubeletContext
     let csi: CSIMounter?
+    let cgroups: CgroupLayout
     let rates = UsageRates()
     let processes = ContainerProcesses()
 

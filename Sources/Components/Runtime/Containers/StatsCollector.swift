@@ -159,14 +159,15 @@ extension StatsCollector {
 
         /// The usage of a directory. Blocking.
         func usage(of directory: String, now: Instant) -> DirectoryUsage {
-            let known = self.measures.withLock { measures in
-                // Dropping expired entries also drops those of removed containers.
-                measures = measures.filter { now - $0.value.at < Self.ageMax }
-                return measures[directory]?.usage
+            if let known = self.measures.withLock({ $0[directory] }), now - known.at < Self.ageMax {
+                return known.usage
             }
-            if let known { return known }
             let usage = DirectoryUsage.of(directory)
-            self.measures.withLock { $0[directory] = Measure(at: now, usage: usage) }
+            self.measures.withLock { measures in
+                // Dropping expired entries also drops those of removed containers.
+                for (key, measure) in measures where now - measure.at >= Self.ageMax { measures[key] = nil }
+                measures[directory] = Measure(at: now, usage: usage)
+            }
             return usage
         }
     }

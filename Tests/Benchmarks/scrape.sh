@@ -1,0 +1,108 @@
+#!/bin/bash
+# `make bench-scrape`: the CPU time that a scrape of a node with 100 pods costs, in namespaces of this machine.
+# Usage: scrape.sh MARTLET [DIRECTORY], where DIRECTORY has the kubelet and the kube-apiserver to compare with.
+set -uo pipefail
+export PATH=$PATH:/usr/sbin:/sbin
+M=$(realpath "$1") peers=${2:-} pods=100 scrapes=50
+if [ $$ != 1 ]; then
+    for name in martlet ${peers:+kubernetes}; do
+        echo "== $name"
+        SIDE=$name unshare --mount --net --pid --fork --mount-proc --kill-child "$BASH" "$0" "$@" || exit
+    done
+    exit
+fi
+D=$(mktemp -d) address=192.0.2.1 image=martlet.local/idle:1
+export KUBECONFIG=$D/kubeconfig
+# shellcheck source=../ClusterTests/MultiNode/local-cluster.sh
+. "$(dirname "$0")/../ClusterTests/MultiNode/local-cluster.sh"
+until_true() { for _ in $(seq 600); do "$@" >/dev/null 2>&1 && return; sleep 1; done; tail $D/*.log >&2; exit 1; }
+trap exit INT TERM
+printf '%s\n' 'link set lo up' 'link add eth0 up type bridge' "address add $address/24 dev eth0" \
+    'route add default via 192.0.2.2' | ip -batch -
+make_image $image 0
+pages=(https://"$address":{6443/metrics{,/slis},10250/metrics{,/cadvisor,/resource,/probes}})
+
+start_martlet() {
+    F="--data-dir $D/data --state-dir $D/state --kubeconfig $KUBECONFIG"
+    trap '$M reset --force $F >/dev/null; rm -rf $D' EXIT
+    $M up --detach --node-name node $F > $D/up.log 2>&1 || { tail $D/up.log >&2; exit 1; }
+    $M image import --data-dir $D/data $D/image/image.tar >/dev/null
+    credentials="--cert $D/data/pki/admin.crt --key $D/data/pki/admin.key" programs='martlet.*'
+    # These count against Martlet, although their counterparts do not run on the other side.
+    pages+=(https://127.0.0.1:{10257,10259}/metrics http://127.0.0.1:{2381,10249,9153}/metrics)
+}
+
+start_kubernetes() {
+    local file tree; cgroup=martlet-bench-$RANDOM
+    trap stop_kubernetes EXIT
+    # The kubelet and containerd write to fixed paths, and the kubelet would change the machine's kernel settings.
+    for file in $D/root /run /var/log /var/lib; do mkdir -p $file; mount -t tmpfs tmpfs $file; done
+    for file in vm/{overcommit_memory,panic_on_oom} kernel/{panic,panic_on_oops,keys/root_max{keys,bytes}}; do
+        cat /proc/sys/$file > $D/root/${file##*/}; mount --bind $D/root/${file##*/} /proc/sys/$file
+    done
+    for tree in $(findmnt -ln -t cgroup,cgroup2 -o TARGET); do mkdir $tree/$cgroup; done
+    openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=bench/O=system:masters -addext subjectAltName=IP:$address \
+        -days 1 -keyout $D/key -out $D/certificate 2>/dev/null
+    credentials="--cert $D/certificate --key $D/key" programs='kubelet|kube-apiserver'
+    cat > $KUBECONFIG <<YAML
+apiVersion: v1
+kind: Config
+current-context: bench
+clusters: [{name: bench, cluster: {server: "https://$address:6443", certificate-authority: $D/certificate}}]
+users: [{name: bench, user: {client-certificate: $D/certificate, client-key: $D/key}}]
+contexts: [{name: bench, context: {cluster: bench, user: bench}}]
+YAML
+    cat > $D/containerd.toml <<TOML
+version = 2
+[plugins."io.containerd.grpc.v1.cri"]
+sandbox_image = "$image"
+restrict_oom_score_adj = true
+cni = {bin_dir = "/usr/lib/cni", conf_dir = "$D"}
+TOML
+    jq -n '{cniVersion: "1.0.0", name: "bench", type: "bridge", ipam: {type: "host-local", subnet: "10.244.0.0/24"}}' \
+        > $D/bench.conf
+    containerd --config $D/containerd.toml > $D/containerd.log 2>&1 &
+    etcd --data-dir $D/etcd > $D/etcd.log 2>&1 &
+    $peers/kube-apiserver --etcd-servers http://localhost:2379 --tls-cert-file $D/certificate \
+        --tls-private-key-file $D/key --client-ca-file $D/certificate --service-account-key-file $D/key \
+        --service-account-signing-key-file $D/key --service-account-issuer bench --authorization-mode RBAC \
+        --disable-admission-plugins ServiceAccount > $D/apiserver.log 2>&1 &
+    until_true ctr -n k8s.io images import $D/image/image.tar
+    until_true ${M%martlet}mctl get namespace default
+    $peers/kubelet --kubeconfig $KUBECONFIG --hostname-override node --root-dir $D/root --cgroup-root /$cgroup \
+        --client-ca-file $D/certificate --anonymous-auth=false --fail-swap-on=false > $D/kubelet.log 2>&1 &
+}
+
+stop_kubernetes() {
+    # This shell is the first process of its PID namespace, so that these are all of its own making.
+    # shellcheck disable=SC2046 # One argument for each process.
+    kill -9 $(pgrep '' | grep -vx 1) 2>/dev/null; wait 2>/dev/null
+    for tree in $(findmnt -ln -t cgroup,cgroup2 -o TARGET); do until_true find $tree/$cgroup -type d -delete; done
+    umount --lazy $D/root; rm -rf $D
+}
+
+all_run() { [ $(${M%martlet}mctl get pods | grep -c Running) = $pods ]; }
+# The CPU time of the measured programs so far, in milliseconds. /proc counts hundredths of a second.
+cpu() { for pid in $(pgrep -x "$programs"); do cat /proc/$pid/stat; done | awk '{ sum += $14 + $15 } END { print sum * 10 }'; }
+row() { printf '%-48s %8.1f ms %s\n' "$@"; }
+
+start_$SIDE
+for number in $(seq $pods); do
+    echo "---
+{apiVersion: v1, kind: Pod, metadata: {name: pod-$number}, spec: {nodeName: node, containers: [{name: c, image: '$image'}]}}"
+done > $D/pods.yaml
+until_true ${M%martlet}mctl apply -f $D/pods.yaml
+until_true all_run
+sleep 20
+before=$(cpu); sleep 30; idle=$(($(cpu) - before)) total=0
+for page in "${pages[@]}"; do
+    # Prometheus keeps its connection, and accepts compressed pages.
+    series=$(curl -fsSk $credentials $page | grep -vc '^#') before=$(cpu) start=$(milliseconds)
+    curl -fsSk --compressed $credentials "$page?[1-$scrapes]" >/dev/null || exit
+    cost=$(jq -n "[0, ($(cpu) - $before - $idle * ($(milliseconds) - $start) / 30000) / $scrapes] | max")
+    row $page $cost "for $series series"
+    total=$(jq -n "$total + $cost")
+done
+row "a scrape of all pages" $total ""
+# The real kubelet reads the cgroups all the time, and Martlet's during a scrape.
+row "30 s without a scrape" $idle ""
