@@ -11,15 +11,22 @@ struct NestedMount: Hashable {
     /// Finds the nested mounts among a container's mount paths.
     static func all(among paths: [String]) -> [NestedMount] {
         let places = paths.map(Self.components)
-        var indices = TextMap<Int>()
-        for (index, place) in places.enumerated() { indices[place.joined(separator: "/")] = index }
-        return places.enumerated().compactMap { inner, place in
-            for depth in place.indices.reversed() {
-                guard let outer = indices[place[..<depth].joined(separator: "/")] else { continue }
-                return NestedMount(inner: inner, outer: outer, names: Array(place[depth...]))
+        // In this order, the mounts within a mount follow it directly.
+        let order = places.indices.sorted { places[$0].lexicographicallyPrecedes(places[$1]) { $0 < $1 } }
+        var (enclosing, found) = ([Int](), [NestedMount]())
+        for inner in order {
+            let place = places[inner]
+            while let outer = enclosing.last {
+                let depth = places[outer].count
+                if depth < place.count, Array(place[..<depth]) == places[outer] {
+                    found.append(NestedMount(inner: inner, outer: outer, names: Array(place[depth...])))
+                    break
+                }
+                enclosing.removeLast()
             }
-            return nil
+            enclosing.append(inner)
         }
+        return found.sorted { $0.inner < $1.inner }
     }
 
     /// Splits a path, and resolves `.` and `..`. A path that is too long to be mounted has no components.
