@@ -114,15 +114,12 @@ final class StaticPodSource: Sendable {
 
     /// Deletes the mirrors whose manifests were removed while no kubelet ran. A terminating pod keeps its own.
     private func deleteOrphanedMirrors(besides wanted: [CoreV1.Pod]) async {
-        guard let client = self.client, let cluster = self.cluster else { return }
+        guard let cluster = self.cluster else { return }
         let known = wanted + self.pods.pods + self.pods.skippedPods
         for mirror in StaticPod.orphanedMirrors(among: cluster.podInformer.list(), known: known) {
             let (namespace, name) = (mirror.metadata.namespace, mirror.metadata.name)
             do {
-                let options = DeleteOptions(uid: mirror.metadata.uid, gracePeriodSeconds: 0)
-                try await client.delete(CoreV1.Pod.self, namespace: namespace, name: name, options)
-            } catch let error as StatusError where error.isNotFound || error.isConflict {
-                continue
+                try await cluster.delete(mirror)
             } catch {
                 self.context.logger.failed(to: "delete mirror pod", "\(namespace)/\(name)", cause: error)
                 continue
@@ -136,23 +133,19 @@ final class StaticPodSource: Sendable {
         guard let client = self.client, let cluster = self.cluster else { return true }
         let (namespace, name) = (pod.metadata.namespace, pod.metadata.name)
         do {
-            do {
-                let mirror: CoreV1.Pod = try await client.get(namespace: namespace, name: name)
+            if let mirror = cluster.podInformer.get(ObjectKey(pod.metadata)) {
                 let hash = mirror.metadata.annotations[CoreV1.Pod.mirrorAnnotation]
-                let isCurrent = hash == pod.metadata.uid && mirror.metadata.deletionTimestamp == nil
-                if isCurrent {
+                if hash == pod.metadata.uid, mirror.metadata.deletionTimestamp == nil {
                     self.adopt(mirror, of: pod, cluster)
                     return true
                 }
-                let options = DeleteOptions(uid: mirror.metadata.uid, gracePeriodSeconds: 0)
-                try await client.delete(CoreV1.Pod.self, namespace: namespace, name: name, options)
-            } catch let error as StatusError where error.isNotFound || error.isForbidden {
-                // The mirror pod is created below. The Node authorizer forbids reading a pod that does not exist.
+                try await cluster.delete(mirror)
             }
             let node: CoreV1.Node = try await client.get(name: self.context.node.name)
             self.adopt(try await client.create(StaticPodManifest.mirror(of: pod, node: node)), of: pod, cluster)
             return true
         } catch {
+            // The informer may not have seen the mirror yet, which the patience allows for.
             self.context.logger.failed(
                 to: "sync mirror pod",
                 "\(namespace)/\(name)",
