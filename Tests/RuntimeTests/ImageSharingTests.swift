@@ -118,6 +118,15 @@ import Transport
         await connection.shutdown()
     }
 
+    @Test func anAnonymousPullDoesNotMakeAPrivateImagePublic() async throws {
+        let scene = try await ImageScene()
+        let node = try await scene.node("own")
+        scene.registry.image.withLock { $0 = self.old }
+        try await scene.pull("private:1", on: node, credentials: ImageScene.credentials)
+        try await scene.pull("app:1", on: node)
+        #expect(try node.store.list().first?.privateBlobs.contains(self.old.id) == true)
+    }
+
     @Test(arguments: [(ImageSharing.strict, false, true), (.strict, true, false), (.auto, false, false)])
     func strictNodesVerifyAWorkersLayerFirst(mode: ImageSharing, isControlPlane: Bool, waits: Bool) async throws {
         let scene = try await ImageScene()

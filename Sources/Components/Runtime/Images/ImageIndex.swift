@@ -39,6 +39,9 @@ struct ImageIndex: Codable, Sendable {
             merged.isPinned = self.images[index].isPinned || record.isPinned
             if let shared = self.images[index].sharedNames {
                 merged.sharedNames = shared.merging(record.sharedNames ?? [:]) { $1 }
+            } else if !record.isPinned {
+                // A pull takes the configuration from the store, so it does not prove that the image is public.
+                merged.sharedNames = nil
             }
             self.images[index] = merged
         } else {
