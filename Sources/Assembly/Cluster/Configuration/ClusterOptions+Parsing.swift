@@ -24,9 +24,10 @@ extension ClusterOptions {
         self.isInKubeadmCluster = flags["--kubeadm-cluster"] == "true"
         self.localNodes = try local.shape(families: self.families)
         try node.network.apply(to: &self)
-        self.addOns = try node.addOns.addOns(in: self)
+        self.addOns = try node.addOns(in: self)
         self.proxyPorts = try node.proxy.ports(in: self)
         self.metrics = try node.metrics.listener(in: self)
+        self.externalStore = try node.etcd.store()
         try node.store.apply(to: &self)
         try node.runtime.apply(to: &self)
         self.marks = try node.marks.marks(isWorker: self.isWorker)

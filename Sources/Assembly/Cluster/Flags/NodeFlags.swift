@@ -19,12 +19,18 @@ package struct NodeFlags: ParsableArguments {
     @Option(help: ArgumentHelp("Format of the node's log: text or json.", valueName: "format"))
     var loggingFormat = "text"
 
+    // The groups are not nested further, since a debug build of the parser validates each level five times over.
     @OptionGroup(title: "Node and cluster") var cluster: ClusterFlags
     @OptionGroup(title: "Labels and taints") var marks: NodeMarks.Flags
     @OptionGroup(title: "Several nodes") var network: MultiNodeFlags
-    @OptionGroup var addOns: AddOns.Flags
+    @OptionGroup(title: "DNS") var dns: DNSAddOn.Flags
+    @OptionGroup(title: "Volumes") var volumes: VolumesAddOn.Flags
+    @OptionGroup(title: "Ingress") var ingress: IngressAddOn.Flags
+    @OptionGroup(title: "Load balancers") var balancer: BalancerAddOn.Flags
+    @OptionGroup(title: "Firewall") var firewall: FirewallAddOn.Flags
     @OptionGroup(title: "Service proxy") var proxy: ProxyPorts.Flags
     @OptionGroup(title: "Metrics") var metrics: MetricsListener.Flags
+    @OptionGroup(title: "Store") var etcd: ExternalStore.Flags
     @OptionGroup(title: "Store") var store: StoreFlags
     @OptionGroup(title: "Container runtime") var runtime: RuntimeFlags
     @OptionGroup(title: "Admission") var admission: AdmissionFlags
@@ -36,9 +42,8 @@ package struct NodeFlags: ParsableArguments {
     package init() {}
 }
 
-/// The flags that choose and limit the store.
+/// The flags that tune and limit the built-in store.
 struct StoreFlags: ParsableArguments {
-    @OptionGroup var etcd: ExternalStore.Flags
     @Option(help: "Size of the built-in store in bytes, above which writes are refused; by default 2 GiB.")
     var quotaBackendBytes: Int?
     @Option(help: "Raft heartbeat interval of the built-in store, in milliseconds.")
@@ -47,7 +52,6 @@ struct StoreFlags: ParsableArguments {
     var electionTimeout = StoreTiming.cluster.electionMilliseconds
 
     func apply(to options: inout ClusterOptions) throws {
-        options.externalStore = try self.etcd.store()
         options.storeTiming = try StoreTiming(heartbeat: self.heartbeatInterval, election: self.electionTimeout)
         guard options.externalStore == nil || options.storeTiming == .cluster else {
             throw BootstrapError(
