@@ -81,6 +81,24 @@ struct LocalVolumeControllerTests {
         #expect(simulation.events.contains { $0.hasPrefix("StorageClassSubstituted") } == !isInstalled)
     }
 
+    @Test func theClassOfK3sDoesNotPassAQuotaOnItsStandIn() {
+        func quota(on name: String) -> CoreV1.ResourceQuota {
+            CoreV1.ResourceQuota {
+                ($0.metadata.namespace, $0.metadata.name) = (Self.key.namespace, name)
+                $0.spec.hard = ["\(name).storageclass.storage.k8s.io/persistentvolumeclaims": .init { $0.string = "1" }]
+            }
+        }
+        var simulation = Self.cluster()
+        simulation.create(quota(on: "standard"))
+        simulation.create(Self.claim(on: "b") { $0.spec.storageClassName = "local-path" })
+        simulation.settle()
+        #expect(Self.node(ofClaim: simulation) == nil)
+        #expect(simulation.events.contains { $0.contains("or add a quota on local-path.storageclass.") })
+        simulation.create(quota(on: "local-path"))
+        simulation.settle()
+        #expect(Self.node(ofClaim: simulation) == "b")
+    }
+
     @Test func immediateBindingKeepsToTheAllowedTopologies() {
         for name in ["a", "b"] {
             var simulation = Self.cluster()
