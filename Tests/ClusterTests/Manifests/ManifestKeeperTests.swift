@@ -93,6 +93,10 @@ struct ManifestKeeperTests {
             try scene.write("b/1.yaml", Self.map("x", "new"), modified: 2000)
             for node in ["a", "b", "a"] { try await scene.settle(node) }
             #expect(await scene.get("\(Self.maps)/x")?["data"]?["key"] == "new")
+            #expect(try await scene.settle("a") == ["the ConfigMap x of 1.yaml is not applied"])
+            try scene.write("a/1.yaml", Self.map("x", "new"))
+            #expect(try await scene.settle("a") == [])
+            try scene.write("a/1.yaml", Self.map("x", "old"))
             try Files.remove("\(scene.root)/b/1.yaml")
             try await scene.settle("b")
             #expect(await scene.has("\(Self.maps)/x"))

@@ -31,6 +31,7 @@ struct ManifestClient {
     init(_ client: KubernetesClient, nodeName: String) { (self.client, self.nodeName) = (client, nodeName) }
 
     /// Claims an object, and applies it unless another control plane has a newer file. Returns its resource version.
+    /// Throws if the object is left to another control plane, and differs from this one's file.
     /// - Parameter settled: the last result for the same content. An object that still has it is not applied again.
     mutating func apply(_ object: ManifestObject, settled: String?) async throws -> String? {
         let reference = object.reference
@@ -43,15 +44,27 @@ struct ManifestClient {
             var claims = try await own.claims(of: found)
             claims.times[own.nodeName] = object.modified
             let (version, isClaimed) = (found?.resourceVersion, claims == ManifestClaims(of: found))
-            guard claims.applier == own.nodeName else {
-                return isClaimed ? nil : try await own.write(claims, to: request, version: version).resourceVersion
-            }
             if isClaimed, version == settled { return version }
-            var request = request
-            request.verb = .patch(.apply)
-            request.query = [("fieldManager", Self.fieldManager), ("force", "true")]
-            request.setBody(json: object.configuration(claims: claims, resourceVersion: version))
-            return try await own.client.json(request).resourceVersion
+            var patch = request
+            patch.verb = .patch(.apply)
+            patch.query = [("fieldManager", Self.fieldManager), ("force", "true")]
+            patch.setBody(json: object.configuration(claims: claims, resourceVersion: version))
+            guard let other = claims.applier, other != own.nodeName else {
+                return try await own.client.json(patch).resourceVersion
+            }
+            guard isClaimed else {
+                _ = try await own.write(claims, to: request, version: version)
+                return nil
+            }
+            patch.query.append(("dryRun", "All"))
+            let present = try await own.find(request, accept: nil)
+            guard try await own.client.json(patch).withoutManagedFields == present?.withoutManagedFields else {
+                let message =
+                    "it differs from the file, but its annotation \(ManifestClaims.annotation) says that \(other) has "
+                    + "a newer one; remove the annotation if that is wrong"
+                throw BootstrapError(.notReady, message)
+            }
+            return version
         }
     }
 
@@ -157,4 +170,11 @@ struct ManifestClient {
 
 extension JSONValue {
     fileprivate var resourceVersion: String? { self["metadata"]?["resourceVersion"]?.string }
+
+    fileprivate var withoutManagedFields: JSONValue {
+        guard var object = self.object, var metadata = object["metadata"]?.object else { return self }
+        metadata["managedFields"] = nil
+        object["metadata"] = .object(metadata)
+        return .object(object)
+    }
 }
