@@ -17,6 +17,7 @@ struct JSONPathTests {
         (".list[*].n", "[1,2,3]"), (".list[0,2].n", "[1,3]"), (".a.*", "[1,2]"), (".a['d', 'x']", "[2]"),
         (#".list[?(@.t=="y")].n"#, "[2]"), (".list[?(@.t == 'y')].n", "[2]"), (".list[?(@.n>1)].t", #"["y","z"]"#),
         (".list[?(@.n<=1)].t", #"["x"]"#), (#".list[?(@.t!=")")].n"#, "[1,2,3]"), (".list[?(@.t)].n", "[1,2,3]"),
+        (".list[?(@.x==1)]", "[]"),
         (".list[?(@.x)].n", "[]"), ("..n", "[1,2,3,4]"), (".none", "[null]"), (".none.x", "[]"), (".list[1:1]", "[]"),
     ])
     func leadTo(_ text: String, _ expected: String) throws {
@@ -28,7 +29,7 @@ struct JSONPathTests {
 
     /// What can be read, but not be followed in this object.
     @Test(arguments: [
-        ".list[3]", ".list[-4]", ".a[0]", ".list[2:1]", ".list[::0]", ".list[?(@.t>1)]", ".list[?(@.x==1)]",
+        ".list[3]", ".list[-4]", ".a[0]", ".list[2:1]", ".list[::0]", ".list[?(@.t>1)]",
         ".list[?(@.t==y)]", ".a[?(@.d)]",
     ])
     func leadNowhere(_ text: String) throws {

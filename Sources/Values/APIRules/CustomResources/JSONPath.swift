@@ -1,4 +1,4 @@
-internal import Documents
+package import Documents
 
 /// A kubectl JSONPath expression: `.status.conditions[?(@.type=="Ready")].status`.
 package struct JSONPath: Hashable, Sendable {
@@ -45,7 +45,7 @@ package struct JSONPath: Hashable, Sendable {
     }
 
     /// Returns the values that the path selects; nil if it cannot be evaluated, as when it indexes a non-list.
-    func values(in value: JSONValue) -> [JSONValue]? {
+    package func values(in value: JSONValue) -> [JSONValue]? {
         var values = [value]
         for step in self.steps {
             let width = values.reduce(0) { $0 + ($1.array?.count ?? $1.object?.count ?? 1) }
@@ -69,10 +69,11 @@ package struct JSONPath: Hashable, Sendable {
         case .slice(let slice): return slice.elements(of: values.filter { $0 != .null })
         case .filter(let left, let comparison, let right):
             return Self.filter(values) { element in
-                guard let one = left.values(in: element), let other = right.values(in: element), one.count == 1,
-                    other.count == 1
+                guard let one = left.values(in: element), let other = right.values(in: element), one.count <= 1,
+                    other.count <= 1
                 else { return nil }
-                return comparison.holds(one[0], other[0])
+                // An element that lacks the field is left out.
+                return one.isEmpty || other.isEmpty ? false : comparison.holds(one[0], other[0])
             }
         case .existing(let path):
             // kubectl treats a path that cannot be evaluated as one that exists.
