@@ -18,6 +18,10 @@ package struct ClientConfiguration: Sendable {
     package var pathPrefix = ""
     /// The `User-Agent`, which identifies the client in logs and managed fields.
     package var userAgent: String
+    /// Further headers of every request, such as those of impersonation. Their names are in lower case.
+    package var headers: [(name: String, value: String)] = []
+    /// The timeout for requests that are not long-running; nil for none.
+    package var requestTimeout: Duration? = .seconds(60)
     /// The namespace to use when none is given.
     package var namespace = "default"
     /// The registry of the client's component, in which its requests are counted. Copies of this value share it.

@@ -9,9 +9,6 @@ internal import Transport
 
 /// Sends requests over HTTP/2, in protobuf. WebSocket upgrades use separate HTTP/1.1 connections.
 package struct HTTPAPITransport: APITransport {
-    /// The timeout for requests that are not long-running.
-    private static let requestTimeout = Duration.seconds(60)
-
     /// The `Accept` headers for an object and a list. Custom resources have no protobuf form, so they come as metadata.
     private static let accepted = (
         object: Self.accept("PartialObjectMetadata"), list: Self.accept("PartialObjectMetadataList")
@@ -25,6 +22,7 @@ package struct HTTPAPITransport: APITransport {
     private let http: HTTPClient
     private let upgrading: UpgradingClient
     private let pathPrefix: String
+    private let requestTimeout: Duration?
     private var fixedHeaders: HTTPHeaders
     private let tokenFile: TokenFile?
     private let metrics: ClientMetrics
@@ -41,6 +39,8 @@ package struct HTTPAPITransport: APITransport {
         self.metrics = ClientMetrics(configuration)
         self.pathPrefix = configuration.pathPrefix
         var headers: HTTPHeaders = ["user-agent": configuration.userAgent]
+        for (name, value) in configuration.headers { headers.append(name, value) }
+        self.requestTimeout = configuration.requestTimeout
         self.tokenFile = configuration.tokenPath.map { TokenFile(path: $0, token: configuration.token ?? "") }
         if let token = configuration.token, self.tokenFile == nil {
             headers.append("authorization", "Bearer \(token)")
@@ -76,7 +76,7 @@ package struct HTTPAPITransport: APITransport {
                 head.headers.append("content-type", request.contentType ?? "application/vnd.kubernetes.protobuf")
             }
         }
-        let timeout = request.isLongRunning ? nil : Self.requestTimeout
+        let timeout = request.isLongRunning ? nil : self.requestTimeout
         let start = SystemWallClock().steady()
         var status: Int?
         defer { if !Task.isCancelled { self.metrics.count(request, status: status, start: start) } }
