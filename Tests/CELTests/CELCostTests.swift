@@ -14,15 +14,16 @@ struct CELCostTests {
     }
 
     @Test(arguments: [
-        ("1", 0), ("list", 1), ("map.a.b", 3), ("has(map.a)", 1), ("has(map.a.b)", 2), ("list[3]", 2), ("[1, 2]", 10),
-        ("{'a': 1}", 30),
+        ("1", 0), ("list", 1), ("map.a.b", 3), ("has(map.a)", 1), ("has(map.a.b)", 2), ("list[3]", 2), ("[1, 2]", 0),
+        ("{'a': 1}", 0), ("[1 + 1]", 11), ("{'a': 1 + 1}", 31), ("text in ['a', 'b']", 1), ("text in []", 0),
+        ("list.filter(x, x < 0)", 202), ("list.exists_one(x, x < 0)", 203), ("list.map(x, [1])", 202),
         ("1 + 1", 1), ("text == text", 12), ("text + text", 21), ("text.contains('xx')", 11), ("5 in list", 101),
         ("true || list.all(x, true)", 0), ("list.all(x, true)", 302), ("list.exists(x, false)", 402),
-        ("[1, 2, 3].all(x, true)", 20), ("list.sum()", 101), ("list[3 - 3]", 3), ("map['a' + '']", 3),
-        ("2 in [1, 2, 3]", 13), ("[{'k1': 1}, {'k2': 2}].all(x, true)", 77), ("(1 > 2 ? 5 : 3) > 1", 2),
+        ("[1, 2, 3].all(x, true)", 10), ("list.sum()", 101), ("list[3 - 3]", 3), ("map['a' + '']", 3),
+        ("2 in [1, 2, 3]", 0), ("[{'k1': 1}, {'k2': 2}].all(x, true)", 7), ("(1 > 2 ? 5 : 3) > 1", 2),
         ("map.all(k, map[k].b > 3)", 9), ("'123'.matches('[0-9]')", 2), ("text.matches('[0-9]')", 21),
         ("text.startsWith(text)", 12), ("text.replace('x', '')", 20), ("text.lowerAscii()", 11),
-        ("['a', 'bc'].join('')", 11), ("sets.contains([1], [1, 2])", 23), ("string(1)", 1), ("bytes(text)", 11),
+        ("['a', 'bc'].join('')", 1), ("sets.contains([1], [1, 2])", 3), ("string(1)", 0), ("bytes(text)", 11),
         ("cidr('10.0.0.0/8').containsIP('10.1.1.1')", 3),
     ])
     func costs(_ text: String, _ cost: UInt64) throws {
@@ -72,6 +73,7 @@ struct CELCostTests {
             Self.repeated("v + v", times: 14, from: "list") + ".size() > 0",
             Self.repeated("dyn([v, v])", times: 17, from: "dyn([])") + ".isSorted()",
             "\(long).all(v, v.indexOf(v + 'y') < 0)",
+            "list.all(a, list.filter(b, false) == [])",
             "list.all(a, !text.matches('(?:x?){500}y'))",
         ]
         for text in expressions {

@@ -18,6 +18,8 @@ package struct CELProgram: Sendable {
     /// The result type.
     package let type: CELType
     let expression: CELExpression
+    /// What is evaluated. Estimates use the expression as it was written.
+    private let folded: CELExpression
     let functions: [String: CELLibrary.Function]
     let regexes: [String: LinearRegex]
 
@@ -42,6 +44,7 @@ package struct CELProgram: Sendable {
         literals.check(self.expression)
         try Self.refuse(literals.issues)
         if let fault = literals.fault { throw CELCompileError(issues: [], constantFault: fault) }
+        self.folded = self.expression.folded
         self.regexes = literals.regexes
         self.functions = environment.functions
     }
@@ -74,7 +77,7 @@ package struct CELProgram: Sendable {
     /// Evaluates with these variables, spending no more than the limit.
     package func evaluate(_ variables: [String: CELValue], costLimit: UInt64 = Self.callCostLimit) -> CELOutcome {
         var evaluator = CELEvaluator(program: self, variables: variables, costLimit: costLimit)
-        let expression = self.expression
+        let expression = self.folded
         let result = Result { () throws(CELEvaluationError) in try evaluator.evaluate(expression) }
         return CELOutcome(result: result, cost: evaluator.cost)
     }

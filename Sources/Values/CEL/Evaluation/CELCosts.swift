@@ -18,6 +18,7 @@ enum CELCosts {
             if name == "_==_", case .object? = arguments.first { return 1 }
             return Self.tenths(min(first, last))
         case "_<_", "_<=_", "_>_", "_>=_": return Self.tenths(min(first, last))
+        case CELExpression.setMembership: return 0
         case "@in":
             if case .map? = arguments.last { return 1 }
             return last

@@ -63,9 +63,9 @@ extension CELEvaluator {
     ) throws(CELEvaluationError) -> CELValue {
         var count = 0
         for round in rounds {
-            let isMatch = try self.holds(comprehension, round)
-            try self.spend(isMatch ? 2 : 1)
-            count += isMatch ? 1 : 0
+            guard try self.selects(comprehension, round) else { continue }
+            try self.spend(2)
+            count += 1
         }
         try self.spend(2)
         return .bool(count == 1)
@@ -76,14 +76,10 @@ extension CELEvaluator {
         _ rounds: Rounds
     ) throws(CELEvaluationError) -> CELValue {
         var collected: [CELValue] = []
-        try self.spend(10)
         for round in rounds {
-            guard try self.holds(comprehension, round) else {
-                try self.spend(1)
-                continue
-            }
-            // accumulator + [element]
-            try self.spend(12)
+            guard try self.selects(comprehension, round) else { continue }
+            // accumulator + [element], where the list is free if it is constant
+            try self.spend(comprehension.transform?.literal == nil ? 12 : 2)
             if let transform = comprehension.transform {
                 collected.append(try self.evaluate(transform, binding: Self.bound(comprehension, round)))
             } else {
@@ -100,12 +96,8 @@ extension CELEvaluator {
         _ rounds: Rounds
     ) throws(CELEvaluationError) -> CELValue {
         var collected = CELMap()
-        try self.spend(30)
         for round in rounds {
-            guard let transform = comprehension.transform, try self.holds(comprehension, round) else {
-                try self.spend(1)
-                continue
-            }
+            guard let transform = comprehension.transform, try self.selects(comprehension, round) else { continue }
             try self.spend(2)
             let value = try self.evaluate(transform, binding: Self.bound(comprehension, round))
             var entries = CELMap()
@@ -124,6 +116,18 @@ extension CELEvaluator {
         }
         try self.spend(1)
         return .map(collected)
+    }
+
+    /// True if the predicate selects a round. cel-go charges only the predicate for a round that is skipped. Here it
+    /// costs at least 1, so that no loop is free.
+    private mutating func selects(
+        _ comprehension: CELComprehension,
+        _ round: [CELValue]
+    ) throws(CELEvaluationError) -> Bool {
+        let before = self.cost
+        if try self.holds(comprehension, round) { return true }
+        if self.cost == before { try self.spend(1) }
+        return false
     }
 
     private mutating func holds(

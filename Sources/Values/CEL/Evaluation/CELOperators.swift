@@ -20,7 +20,7 @@ enum CELOperators {
         case "_==_": return .bool(left == right)
         case "_!=_": return .bool(left != right)
         case "_<_", "_<=_", "_>_", "_>=_": return .bool(try Self.compare(name, left: left, right: right))
-        case "@in": return .bool(try Self.isElement(left, of: right))
+        case "@in", CELExpression.setMembership: return .bool(try Self.isElement(left, of: right))
         case "_+_", "_-_", "_*_", "_/_", "_%_": return try CELArithmetic.calculate(name, left: left, right: right)
         case "sets.contains", "sets.equivalent", "sets.intersects": return try CELSets.call(name, [left, right])
         default: throw .noSuchOverload
