@@ -65,8 +65,9 @@ enum CELFormatText {
         case ("s", _): return try Self.shown(value, isNested: false)
         case ("d", .int(let number)): return String(number)
         case ("d", .uint(let number)): return String(number)
-        case ("f", .double(let number)), ("e", .double(let number)):
-            return Self.decimal(number, precision ?? 6, isScientific: verb == "e")
+        case ("f", .double(let number)): return CELLocalizedNumber.fixed(number, precision: precision ?? 6)
+        // cel-go passes the precision of this clause on as a width.
+        case ("e", .double(let number)): return CELLocalizedNumber.scientific(number, width: precision ?? 6)
         case ("b", .int(let number)): return String(number, radix: 2)
         case ("b", .uint(let number)): return String(number, radix: 2)
         case ("b", .bool(let value)): return value ? "1" : "0"
@@ -80,7 +81,8 @@ enum CELFormatText {
             return Self.hexadecimal(Array(text.utf8), uppercase: verb == "X")
         case ("x", .bytes(let bytes)), ("X", .bytes(let bytes)):
             return Self.hexadecimal(bytes, uppercase: verb == "X")
-        case (_, .string(let text)) where ["NaN", "Infinity", "-Infinity"].contains(text): return text
+        case (_, .string(let text)) where ["NaN", "Infinity", "-Infinity"].contains(text):
+            return try Self.clause(verb, precision: precision, value: CELConversions.call("double", value))
         default: throw Self.refusal(verb, typeName: value.typeName)
         }
     }
@@ -126,7 +128,7 @@ enum CELFormatText {
         case .null: return "null"
         case .type(let name): return name
         case .double(let number) where isNested:
-            return number.isFinite ? Self.decimal(number, 6, isScientific: false) : Self.quote(value.text ?? "")
+            return number.isFinite ? CELDecimalText.text(number, 6, isScientific: false) : Self.quote(value.text ?? "")
         case .bytes(let bytes) where isNested: return "b" + Self.quote(String(decoding: bytes, as: UTF8.self))
         case .timestamp where isNested: return "timestamp(\"\(value.text ?? "")\")"
         case .duration where isNested: return "duration(\"\(value.text ?? "")\")"
@@ -145,12 +147,6 @@ enum CELFormatText {
             guard let text = value.text else { throw Self.refusal("s", typeName: value.typeName) }
             return text
         }
-    }
-
-    /// Formats a number with `precision` digits after the decimal point.
-    private static func decimal(_ number: Double, _ precision: Int, isScientific: Bool) -> String {
-        guard number.isFinite else { return number.isNaN ? "NaN" : number < 0 ? "-Infinity" : "Infinity" }
-        return CELDecimalText.text(number, precision, isScientific: isScientific)
     }
 
     /// Quotes a string as a CEL literal.

@@ -11,6 +11,9 @@ enum CELNetworks {
         case "cidr":
             guard let network = CELNetwork(text) else {
                 let start = "network address parse error during conversion from string: "
+                if CIDR(strict: text)?.address.isMapped == true {
+                    throw .message("\(start)IPv4-mapped IPv6 address \(CELFormatText.quote(text)) is not allowed")
+                }
                 throw .message("\(start)\(start)netip.ParsePrefix(\(CELFormatText.quote(text))): \(Self.fault(text))")
             }
             return .object(network)
@@ -22,6 +25,11 @@ enum CELNetworks {
     private static func fault(_ text: String) -> String {
         guard let slash = text.lastIndex(of: "/") else { return "no '/'" }
         let address = String(text[..<slash])
+        if let percent = address.firstIndex(of: "%"),
+            IPAddress(keepingMapped: String(address[..<percent]))?.isIPv4 == false
+        {
+            return "IPv6 zones cannot be present in a prefix"
+        }
         if IPAddress(address) == nil { return "ParseAddr(\(CELFormatText.quote(address))): unable to parse IP" }
         return "bad bits after slash: \(CELFormatText.quote(String(text[text.index(after: slash)...])))"
     }

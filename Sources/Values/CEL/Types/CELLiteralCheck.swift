@@ -17,6 +17,13 @@ struct CELLiteralCheck {
         }
         for part in expression.parts { self.check(part) }
         if case .failure(let error)? = expression.constant { self.fault = self.fault ?? error.description }
+        if case .index(_, let index, _) = expression.kind, self.fault == nil {
+            switch index.constant {
+            case .success(.bytes)?: self.fault = "invalid qualifier type: types.Bytes"
+            case .success(.null)?: self.fault = "invalid qualifier type: types.Null"
+            default: break
+            }
+        }
     }
 
     private mutating func checkCall(_ name: String, on target: CELExpression?, arguments: [CELExpression]) {
@@ -48,10 +55,7 @@ extension CELExpression {
         switch self.kind {
         case .literal(let value): return .success(value)
         case .call(let name, nil, let arguments) where arguments.count == 1:
-            let conversions = [
-                "bool", "bytes", "double", "duration", "dyn", "int", "string", "timestamp", "type", "uint",
-            ]
-            guard conversions.contains(name), case .success(let value)? = arguments[0].constant else { return nil }
+            guard Self.conversions.contains(name), case .success(let value)? = arguments[0].constant else { return nil }
             return Result { () throws(CELEvaluationError) in try CELOperators.call(name, [value]) }
         default: return nil
         }

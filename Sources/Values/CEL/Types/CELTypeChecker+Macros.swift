@@ -1,6 +1,6 @@
 extension CELTypeChecker {
     /// Returns the common type of a literal's elements, and notes their own types in `aggregates`.
-    mutating func join(_ elements: [(expression: CELExpression, isOptional: Bool)]) -> CELType {
+    mutating func join(_ elements: [(expression: CELExpression, isOptional: Bool)], isMap: Bool = false) -> CELType {
         var joined: CELType?
         var found: [(type: CELType, offset: Int)] = []
         for (expression, isOptional) in elements {
@@ -17,13 +17,13 @@ extension CELTypeChecker {
             joined =
                 joined.map { self.bindings.assign($0, from: type) ? CELTypeBindings.general($0, type) : .dyn } ?? type
         }
-        self.aggregates.append(found)
+        self.aggregates.append((found, isMap))
         return joined ?? self.freshType()
     }
 
     mutating func map(_ entries: [CELEntry]) -> CELType {
-        let key = self.join(entries.compactMap { entry in entry.key.map { ($0, false) } })
-        return .map(key, self.join(entries.map { ($0.value, $0.isOptional) }))
+        let key = self.join(entries.compactMap { entry in entry.key.map { ($0, false) } }, isMap: true)
+        return .map(key, self.join(entries.map { ($0.value, $0.isOptional) }, isMap: true))
     }
 
     mutating func comprehend(_ comprehension: CELComprehension, _ offset: Int) -> CELType {
@@ -43,10 +43,11 @@ extension CELTypeChecker {
         let single = isMap ? key : element
         let names = comprehension.variables
         let variables = names.count == 1 ? [names[0]: single] : [names[0]: key, names[1]: element]
+        // The predicate comes first, since it may settle the types of the variables.
+        let condition = comprehension.predicate.map { self.check($0, with: variables) }
         let transformed = comprehension.transform.map { self.check($0, with: variables) } ?? single
         let result = self.result(comprehension.macro, element: transformed, key: key)
-        if let predicate = comprehension.predicate {
-            let type = self.check(predicate, with: variables)
+        if let predicate = comprehension.predicate, let type = condition {
             if [.all, .exists].contains(comprehension.macro) {
                 _ = self.requireBool(type, at: predicate.offset)
             } else {

@@ -11,7 +11,7 @@ struct CELTypeChecker {
     /// The overloads that matched the latest call.
     private(set) var matches: [CELOverload] = []
     /// The elements of each list literal, and the keys and the values of each map literal.
-    var aggregates: [[(type: CELType, offset: Int)]] = []
+    var aggregates: [(elements: [(type: CELType, offset: Int)], isMap: Bool)] = []
 
     init(source: [Unicode.Scalar], environment: CELEnvironment) {
         self.source = source
@@ -113,7 +113,7 @@ struct CELTypeChecker {
         let types = ([target].compactMap(\.self) + arguments).map { self.check($0) }
         if name == "format" {
             if case .literal(.string(let text))? = target?.kind, case .list? = arguments.last?.kind {
-                self.checkFormat(text, values: self.aggregates.last ?? [], at: offset)
+                self.checkFormat(text, values: self.aggregates.last?.elements ?? [], at: offset)
             }
             // The values to format may differ in type.
             self.aggregates.removeSubrange(before...)
@@ -144,10 +144,13 @@ struct CELTypeChecker {
 
     /// Reports the literals whose elements differ in type, which Kubernetes forbids.
     private mutating func checkAggregates() {
-        for elements in self.aggregates {
+        for (elements, isMap) in self.aggregates {
             let types = elements.map { self.bindings.substitute($0.type, isFinal: true).shown }
-            guard let odd = types.firstIndex(where: { $0 != types[0] }) else { continue }
-            _ = self.fail("expected type '\(types[0])' but found '\(types[odd])'", elements[odd].offset)
+            for odd in types.indices where types[odd] != types[0] {
+                _ = self.fail("expected type '\(types[0])' but found '\(types[odd])'", elements[odd].offset)
+                // cel-go reports every such entry of a map, but only the first of a list.
+                if !isMap { break }
+            }
         }
     }
 
