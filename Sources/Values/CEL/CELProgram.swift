@@ -18,7 +18,7 @@ package struct CELProgram: Sendable {
     /// The result type.
     package let type: CELType
     let expression: CELExpression
-    /// What is evaluated. Estimates use the expression as it was written.
+    /// The expression to evaluate. Estimates use the expression as it was written.
     private let folded: CELExpression
     let functions: [String: CELLibrary.Function]
     let regexes: [String: LinearRegex]
