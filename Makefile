@@ -29,6 +29,9 @@ DEBUG_FLAGS += -Xswiftc -whole-module-optimization -Xswiftc -num-threads -Xswift
 endif
 # The Swift runtime is linked in, so that the programs run where there is no toolchain.
 RELEASE_FLAGS := -c release --static-swift-stdlib $(LINE_TABLES) $(call precompiled,O2)
+# Swift 6.3.1 drops stores to the result of an async function (findings/swift-async-result-stores-dropped.sh). This keeps
+# LLVM's dead store elimination within basic blocks. Without the second flag, object files from before would be kept.
+RELEASE_FLAGS += -Xswiftc -Xllvm -Xswiftc -dse-memoryssa-otherbb-cost=1000 -Xswiftc -Xfrontend -Xswiftc -disable-incremental-llvm-codegen
 # With a section for each function the linker drops the unused ones, and puts those that every cluster runs side by side.
 HOT_SYMBOLS := Sources/Packaging/hot-symbols.gz
 RELEASE_FLAGS += -Xswiftc -Xfrontend -Xswiftc -function-sections -Xcxx -ffunction-sections \
@@ -43,7 +46,7 @@ release_is_current = [ -x .build/release/martlet ] && [ -e $(RELEASE_STAMP) ] &&
 # Either build can end a cluster.
 BUILT_PROGRAM = $(firstword $(wildcard .build/release/martlet .build/debug/martlet) martlet)
 
-.PHONY: help deps peers test-deps build release release-bench package install docs hot-symbols test-build test test-unit test-long test-vm lint format generate bench bench-store bench-api bench-scheduler bench-scale bench-node bench-cluster bench-network bench-scrape soak pause simulate fuzz up stop reset
+.PHONY: help deps peers test-deps build release release-bench package install docs hot-symbols test-build test test-unit test-long test-release test-vm lint format generate bench bench-store bench-api bench-scheduler bench-scale bench-node bench-cli bench-cluster bench-network bench-scrape soak pause simulate fuzz up stop reset
 
 help: ## Print this list.
 	@sed -n 's/^\([a-z-]*\):.*## /make \1\t/p' $(MAKEFILE_LIST)
@@ -146,6 +149,9 @@ test-unit: peers test-build ## Build and run the quick tests, without root.
 test-long: test-deps lint test-build ## Like make test, with the tests and seeds that take minutes: run it before a release.
 	$(SUDO) Tests/run.sh --long
 
+test-release: test-deps test-build release ## Run the cluster tests, or those of PARTS, on the optimized programs.
+	$(SUDO) env MARTLET_PROGRAM='$(CURDIR)/.build/release/martlet' Tests/run.sh $(or $(PARTS),ClusterTests)
+
 test-vm: $(if $(DEB),,package) ## Try the package, or the file DEB, on two virtual Debian machines with systemd.
 	$(call install,qemu-system-x86 qemu-utils debootstrap openssh-client e2fsprogs)
 	$(SUDO) env ACCELERATOR=$(ACCELERATOR) Tests/Machines/run.sh $(or $(DEB),.build/package/martlet_*.deb)
@@ -208,6 +214,10 @@ bench-scale: release-bench ## Print the time and memory that the control plane n
 
 bench-node: peers release-bench ## Print this runtime's costs and times beside those of Debian's containerd, and a whole node's.
 	$(SUDO) .build/release/martlet-bench node --pods $(if $(QUICK),5,50)
+
+bench-cli: test-deps release ## Print the time and memory that mctl needs beside kubectl.
+	$(call install,time)
+	$(SUDO) Tests/Benchmarks/cli.sh .build/release/martlet .build/tools/bin/kubectl
 
 bench-cluster: peers release ## Print what nodes cost to start and join, the pod network's rates, and the pauses of failovers; NODES join at once.
 	$(call install,iperf3 iputils-ping)

@@ -24,9 +24,9 @@ enum IsolatedMachine {
         }
     }
 
-    /// The program under test: beside the test bundle.
+    /// The program under test: that of `make test-release`, or else the one beside the test bundle.
     private static let martlet =
-        Bundle.main.executableURL.map {
+        ProcessInfo.processInfo.environment["MARTLET_PROGRAM"] ?? Bundle.main.executableURL.map {
             let directory = $0.resolvingSymlinksInPath().deletingLastPathComponent()
             return directory.appending(path: "martlet").path
         }.flatMap { FileManager.default.isExecutableFile(atPath: $0) ? $0 : nil } ?? Self.martletBesideSources
