@@ -26,7 +26,7 @@ start_martlet() {
     F="--data-dir $D/data --state-dir $D/state --kubeconfig $KUBECONFIG"
     trap '$M reset --force $F >/dev/null; rm -rf $D' EXIT
     $M up --detach --node-name node $F > $D/up.log 2>&1 || { tail $D/up.log >&2; exit 1; }
-    $M image import --data-dir $D/data $D/image/image.tar >/dev/null
+    $M image import --data-dir $D/data $D/image/image.tar > $D/import.log 2>&1
     credentials="--cert $D/data/pki/admin.crt --key $D/data/pki/admin.key" programs='martlet.*'
     # These count against Martlet, although their counterparts do not run on the other side.
     pages+=(https://127.0.0.1:{10257,10259}/metrics http://127.0.0.1:{2381,10249,9153}/metrics)
@@ -78,7 +78,7 @@ stop_kubernetes() {
     # shellcheck disable=SC2046 # One argument for each process.
     kill -9 $(pgrep '' | grep -vx 1) 2>/dev/null; wait 2>/dev/null
     for tree in $(findmnt -ln -t cgroup,cgroup2 -o TARGET); do until_true find $tree/$cgroup -type d -delete; done
-    umount --lazy $D/root; rm -rf $D
+    umount --all-targets --recursive --lazy $D/root; rm -rf $D
 }
 
 all_run() { [ $(${M%martlet}mctl get pods | grep -c Running) = $pods ]; }

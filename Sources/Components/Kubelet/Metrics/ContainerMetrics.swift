@@ -3,30 +3,15 @@ internal import KubernetesAPI
 internal import Linux
 internal import Wire
 
-/// `/metrics/cadvisor`: the usage of running containers and of their pods, under cAdvisor's metric names. The runtime
-/// tells what CRI's stats hold, and the rest is read from the kernel.
+/// `/metrics/cadvisor`: the usage of running containers and of their pods, under cAdvisor's metric names.
 struct ContainerMetrics {
     /// The usage of one container, or of a pod (with an empty container name).
     private struct Reading: Sendable {
         var labels: String
-        var cgroup: String?
-        var cpuNanoseconds: UInt64
-        var usage: UInt64
-        var workingSet: UInt64
-        var residentSet: UInt64
-        var diskBytes: UInt64?
-        var createdNanoseconds: Int64?
+        var usage: UsageReading
         var details: CgroupDetails?
         /// Only pods have interfaces.
         var network: [NetworkCounters] = []
-    }
-
-    /// A pod that has a running container.
-    private struct RunningPod: Sendable {
-        var labels: String
-        var cgroup: String
-        /// A process in the pod's network namespace; nil if that is the host's.
-        var pid: Int64?
     }
 
     let provider: StatsProvider
@@ -52,24 +37,26 @@ struct ContainerMetrics {
             let values = readings.compactMap { reading in value(reading).map { (reading.labels, $0) } }
             writer.add("container_" + name, name.hasSuffix("_total") ? .counter : .gauge, help, values)
         }
-        let times = readings.map { ($0.labels + ",cpu=\"total\"", Double($0.cpuNanoseconds) / 1e9) }
+        let times = readings.map { ($0.labels + ",cpu=\"total\"", Double($0.usage.cpuNanoseconds) / 1e9) }
         writer.add("container_cpu_usage_seconds_total", .counter, "CPU time, in seconds.", times)
         add("cpu_cfs_periods_total", "Periods in which the CPU limit applied.") { $0.details?.periods }
         add("cpu_cfs_throttled_periods_total", "Periods with throttling.") { $0.details?.throttledPeriods }
         add("cpu_cfs_throttled_seconds_total", "Time of throttling.") { $0.details?.throttledSeconds }
-        add("fs_usage_bytes", "Bytes of the writable layer.") { $0.diskBytes }
+        add("fs_usage_bytes", "Bytes of the writable layer.") { $0.usage.diskBytes }
         let now = self.context.clock.now().secondsSinceEpoch
         add("last_seen", "Sample time, in Unix seconds.") { _ in now }
         add("memory_cache", "Page cache, in bytes.") { $0.details?.cacheBytes }
-        add("memory_rss", "RSS, in bytes.") { $0.residentSet }
+        add("memory_rss", "RSS, in bytes.") { $0.usage.anonymousBytes }
         add("memory_swap", "Swap space in use, in bytes.") { $0.details?.swapBytes }
-        add("memory_usage_bytes", "Memory in use, of whatever kind.") { $0.usage }
-        add("memory_working_set_bytes", "The working set.") { $0.workingSet }
+        add("memory_usage_bytes", "Memory in use, of whatever kind.") { $0.usage.memoryBytes }
+        add("memory_working_set_bytes", "The working set.") { $0.usage.workingSetBytes }
         add("spec_cpu_period", "Period of the CPU limit, in microseconds.") { $0.details?.periodMicroseconds }
         add("spec_cpu_quota", "CPU time in each period, in microseconds.") { $0.details?.quotaMicroseconds }
         add("spec_cpu_shares", "CPU shares.") { $0.details?.shares }
         add("spec_memory_limit_bytes", "The memory limit, or 0.") { $0.details?.memoryLimitBytes }
-        add("start_time_seconds", "Start time, in Unix seconds.") { $0.createdNanoseconds.map { $0 / 1_000_000_000 } }
+        add("start_time_seconds", "Start time, in Unix seconds.") {
+            $0.usage.container.map { $0.createdAt / 1_000_000_000 }
+        }
         add("threads", "Threads.") { $0.details?.threads }
     }
 
@@ -114,65 +101,29 @@ struct ContainerMetrics {
 
     // MARK: Reading
 
+    /// The readings in the order of their labels, so that the writer has little to sort for each family.
     private func readings() async throws -> [Reading] {
-        let running = try await self.context.cri.listContainers().filter { $0.state == .containerRunning }
-        let containers = Dictionary(running.map { ($0.id, $0) }) { first, _ in first }
-        let places = await self.provider.processes.places(
-            of: running.map { ($0.id, $0.labels[KubernetesLabel.podUID] ?? "") },
-            cri: self.context.cri
-        )
+        let usages = try await UsageReading.all(self.provider, withLayers: true)
         let onHostNetwork = Set(self.pods.filter { $0.spec.hostNetwork }.map { $0.metadata.uid })
-        var (readings, pods) = ([Reading](), [String: RunningPod]())
-        for stats in try await self.context.cri.listContainerStats() {
-            guard let container = containers[stats.attributes.id] else { continue }
-            let (place, labels) = (places[container.id], container.labels)
-            let owner = MetricsWriter.labels([
-                "namespace": labels[KubernetesLabel.podNamespace] ?? "", "pod": labels[KubernetesLabel.podName] ?? "",
-            ])
-            let own = MetricsWriter.labels([
-                "container": container.metadata.name, "id": place?.cgroup ?? container.id,
-                "image": container.image.image, "name": container.id,
-            ])
-            readings.append(
-                Reading(
-                    labels: own + "," + owner,
-                    cgroup: place?.cgroup,
-                    cpuNanoseconds: stats.cpu.usageCoreNanoSeconds.value,
-                    usage: stats.memory.usageBytes.value,
-                    workingSet: stats.memory.workingSetBytes.value,
-                    residentSet: stats.memory.rssBytes.value,
-                    diskBytes: stats.writableLayer.usedBytes.value,
-                    createdNanoseconds: container.createdAt
-                )
-            )
-            guard let place, let cgroup = place.podCgroup, let uid = labels[KubernetesLabel.podUID] else { continue }
-            pods[uid] = RunningPod(
-                labels: MetricsWriter.labels(["container": "", "id": cgroup, "image": "", "name": ""]) + "," + owner,
-                cgroup: cgroup,
-                pid: onHostNetwork.contains(uid) ? nil : place.pid
-            )
-        }
-        return try await FileThreads.run { [readings, pods, layout = self.provider.cgroups] in
-            (readings + pods.values.map { Self.reading(of: $0, layout: layout) }).map { reading in
-                var reading = reading
-                reading.details = reading.cgroup.map { CgroupDetails(group: $0, layout: layout) }
-                return reading
+        return try await FileThreads.run { [layout = self.provider.cgroups] in
+            usages.map { Self.reading($0, layout: layout, hasNetwork: !onHostNetwork.contains($0.podUID)) }.sorted {
+                $0.labels < $1.labels
             }
         }
     }
 
-    /// Reads a pod's usage. Blocking.
-    private static func reading(of pod: RunningPod, layout: CgroupLayout) -> Reading {
-        let usage = CgroupUsage(group: pod.cgroup, layout: layout)
-        let interfaces = pod.pid.flatMap { Files.line("/proc/\($0)/net/dev") } ?? ""
-        return Reading(
-            labels: pod.labels,
-            cgroup: pod.cgroup,
-            cpuNanoseconds: usage.cpuNanoseconds,
-            usage: usage.memoryBytes,
-            workingSet: usage.workingSetBytes,
-            residentSet: usage.anonymousBytes,
-            network: NetworkCounters.all(interfaces).filter { $0.name != "lo" }
-        )
+    /// Adds what only this page has to a reading. Blocking.
+    private static func reading(_ usage: UsageReading, layout: CgroupLayout, hasNetwork: Bool) -> Reading {
+        let container = usage.container ?? CRI.Container()
+        let labels = MetricsWriter.labels([
+            "container": container.metadata.name, "id": usage.cgroup ?? container.id, "image": container.image.image,
+            "name": container.id, "namespace": usage.namespace, "pod": usage.podName,
+        ])
+        var reading = Reading(labels: labels, usage: usage)
+        reading.details = usage.cgroup.map { CgroupDetails(group: $0, layout: layout) }
+        if usage.container == nil, hasNetwork, let pid = usage.pid {
+            reading.network = NetworkCounters.all(Files.line("/proc/\(pid)/net/dev") ?? "").filter { $0.name != "lo" }
+        }
+        return reading
     }
 }

@@ -14,7 +14,7 @@ struct KubeletMetrics {
         var writer = MetricsWriter()
         switch path {
         case []: await self.addOwn(to: &writer)
-        case ["resource"]: return await ResourceMetrics(context: self.context).text()
+        case ["resource"]: return await ResourceMetrics(provider: self.provider).text()
         case ["cadvisor"]: await ContainerMetrics(provider: self.provider, pods: self.pods.pods).add(to: &writer)
         case ["probes"]: self.context.counters.probeRegistry.write(to: &writer)
         case ["slis"]: writer.addIndicators(self.context.counters.health)

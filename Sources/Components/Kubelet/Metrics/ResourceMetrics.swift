@@ -5,61 +5,46 @@ internal import Wire
 
 /// `/metrics/resource`: the CPU and memory usage of pods, containers and the node.
 struct ResourceMetrics {
-    let context: KubeletContext
+    let provider: StatsProvider
 
     func text() async -> String {
         var writer = MetricsWriter()
-        var containers: [CRI.ContainerStats] = []
-        var pods: [CRI.PodSandboxStats] = []
-        var failures = 0
-        do {
-            containers = try await self.context.cri.listContainerStats()
-            pods = try await self.context.cri.listPodSandboxStats()
-        } catch {
-            failures = 1
-        }
-        let started = await self.startTimes()
+        let readings = try? await UsageReading.all(self.provider, withLayers: false)
+        let all = (readings ?? []).map { (Self.labels($0), $0) }.sorted { $0.0 < $1.0 }
+        let (containers, pods) = (all.filter { $1.container != nil }, all.filter { $1.container == nil })
         writer.add(
             "container_cpu_usage_seconds_total",
             .counter,
             "CPU time of the container, in core-seconds.",
-            containers.map { (Self.labels($0), Self.seconds($0.cpu.usageCoreNanoSeconds.value)) }
+            containers.map { ($0, Self.seconds($1.cpuNanoseconds)) }
         )
         writer.add(
             "container_memory_working_set_bytes",
             .gauge,
             "The container's working set.",
-            containers.map { (Self.labels($0), $0.memory.workingSetBytes.value) }
+            containers.map { ($0, $1.workingSetBytes) }
         )
         writer.add(
             "container_start_time_seconds",
             .gauge,
             "Container start time, in Unix seconds.",
-            containers.compactMap { stats in
-                started[stats.attributes.id].map { (Self.labels(stats), Double($0) / 1e9) }
-            }
+            containers.map { ($0, Double($1.container?.createdAt ?? 0) / 1e9) }
         )
         self.addNode(to: &writer)
         writer.add(
             "pod_cpu_usage_seconds_total",
             .counter,
             "CPU time of the pod, in core-seconds.",
-            pods.map { (Self.labels($0), Self.seconds($0.linux.cpu.usageCoreNanoSeconds.value)) }
+            pods.map { ($0, Self.seconds($1.cpuNanoseconds)) }
         )
         writer.add(
             "pod_memory_working_set_bytes",
             .gauge,
             "The pod's working set.",
-            pods.map { (Self.labels($0), $0.linux.memory.workingSetBytes.value) }
+            pods.map { ($0, $1.workingSetBytes) }
         )
-        writer.add("resource_scrape_error", .gauge, "1 if scraping the runtime failed.", failures)
+        writer.add("resource_scrape_error", .gauge, "1 if scraping the runtime failed.", readings == nil ? 1 : 0)
         return writer.text
-    }
-
-    /// Container creation times in nanoseconds since 1970, by container ID.
-    private func startTimes() async -> [String: Int64] {
-        let containers = (try? await self.context.cri.listContainers()) ?? []
-        return Dictionary(containers.map { ($0.id, $0.createdAt) }) { first, _ in first }
     }
 
     private func addNode(to writer: inout MetricsWriter) {
@@ -83,17 +68,8 @@ struct ResourceMetrics {
 
     private static func seconds(_ nanoseconds: UInt64) -> Double { Double(nanoseconds) / 1e9 }
 
-    private static func labels(_ stats: CRI.ContainerStats) -> String {
-        MetricsWriter.labels([
-            "container": stats.attributes.metadata.name,
-            "namespace": stats.attributes.labels[KubernetesLabel.podNamespace] ?? "",
-            "pod": stats.attributes.labels[KubernetesLabel.podName] ?? "",
-        ])
-    }
-
-    private static func labels(_ stats: CRI.PodSandboxStats) -> String {
-        MetricsWriter.labels([
-            "namespace": stats.attributes.metadata.namespace, "pod": stats.attributes.metadata.name,
-        ])
+    private static func labels(_ reading: UsageReading) -> String {
+        let container = reading.container.map { MetricsWriter.label("container", $0.metadata.name) + "," }
+        return (container ?? "") + MetricsWriter.labels(["namespace": reading.namespace, "pod": reading.podName])
     }
 }

@@ -30,7 +30,7 @@ struct StatsSummary {
         let byPod = Dictionary(sandboxes) { _, last in last }
         let started = Dictionary(((try? await cri.listContainers()) ?? []).map { ($0.id, $0.createdAt) }) { _, last in
             last
-        }
+        }.mapValues { Instant(nanosecondsSinceEpoch: $0) }
         var pods: [JSONValue] = []
         for pod in self.pods.pods {
             guard let sandbox = byPod[pod.metadata.uid] else { continue }
@@ -41,7 +41,7 @@ struct StatsSummary {
                 pod: pod,
                 sandbox: sandbox,
                 containers: containers[pod.metadata.uid] ?? [],
-                createdAt: started.mapValues { Instant(nanosecondsSinceEpoch: $0) },
+                createdAt: started,
                 places: self.pods.volumePlaces(uid: pod.metadata.uid)
             )
             pods.append(await stats.make(isShort: self.isShort))
