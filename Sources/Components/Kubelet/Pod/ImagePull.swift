@@ -44,6 +44,9 @@ struct ImagePull: Hashable, Sendable {
 
     var isInspecting: Bool { if case .inspecting = self.state { true } else { false } }
 
+    /// True during an inspection or a pull.
+    var isUnderWay: Bool { if case .pulling = self.state { true } else { self.isInspecting } }
+
     /// The container's waiting reason if its image is unavailable.
     var problem: WaitingReason? {
         switch self.state {

@@ -11,6 +11,21 @@ extension PodMachine {
         return self.containers.tracks.values.contains { $0.isStarting || $0.image.isInspecting }
     }
 
+    /// True between the stop of a container whose image has changed, and its successor's start or first failure.
+    /// Kubernetes' kubelet reports nothing meanwhile, so that the pod stays Ready unless a probe says otherwise.
+    var isReplacingContainer: Bool {
+        guard self.phase.isRunning, self.suspension == nil else { return false }
+        let containers = self.desired.initContainers + self.desired.containers
+        let isReplacing = containers.contains { container in
+            guard let track = self.containers.tracks[container.name], track.isStarting || track.image.isUnderWay,
+                let latest = self.runtime.observation?.latest(container.name)
+            else { return false }
+            return latest.id == track.stoppedForRestart && latest.hash != ContainerHash.of(container)
+                && track.image.problem == nil
+        }
+        return isReplacing && containers.allSatisfy { $0.readinessProbe == nil }
+    }
+
     /// Returns the status of a rejected pod, which has no container statuses.
     private func rejectedStatus(for failure: WaitingReason) -> CoreV1.PodStatus {
         CoreV1.PodStatus {

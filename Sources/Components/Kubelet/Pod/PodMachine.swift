@@ -62,7 +62,9 @@ struct PodMachine: Sendable {
         self.runtime = runtime
         if let observation = runtime.observation {
             self.plan(for: observation, now: now, into: &actions)
-            if self.phase.cleanup == nil, !self.isAboutToStart { self.updateStatus(isFinal: false, now: now) }
+            if self.phase.cleanup == nil, !self.isAboutToStart, !self.isReplacingContainer {
+                self.updateStatus(isFinal: false, now: now)
+            }
         }
         self.scheduleWake(now: now, into: &actions)
         return actions
