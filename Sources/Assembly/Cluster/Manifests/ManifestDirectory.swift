@@ -78,6 +78,18 @@ extension ManifestDirectory {
         self.init(path: path, hasStaticPods: options.value(of: "pod-manifest-path", for: .kubelet) ?? path == path)
     }
 
+    /// The findings about the files of static pods. Blocks.
+    var staticPodFindings: [Finding] {
+        self.list().filter { self.hasStaticPods && !$0.key.contains("/") && $0.value != nil }.keys.sorted().compactMap {
+            file in
+            let path = "\(self.path)/\(file)"
+            guard let bytes = try? Files.read(path), StaticPodFile(bytes) == .pod else { return nil }
+            return StaticPodFile.problem(in: bytes).map {
+                Finding("the static pod of \(path) is faulty", cause: $0, remedy: "correct the file")
+            }
+        }
+    }
+
     /// The findings of a worker, which has no right to apply anything. Blocks.
     var workerFindings: [Finding] {
         Set(self.read(self.list()).objects.map(\.reference.file)).sorted().map { file in

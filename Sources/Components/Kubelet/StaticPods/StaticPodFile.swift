@@ -1,4 +1,6 @@
 internal import Documents
+internal import KubernetesAPI
+internal import Wire
 
 /// The content of a file in the directory of static pods, which a control plane shares with other manifests.
 package enum StaticPodFile: Sendable {
@@ -16,6 +18,18 @@ package enum StaticPodFile: Sendable {
             self = documents.count == 1 && documents[0]["kind"] == "Pod" ? .pod : .otherObjects
         } else {
             self = .malformed
+        }
+    }
+
+    /// Returns why the kubelet would not run a file's pod as it is written; nil if it would.
+    package static func problem(in bytes: [UInt8]) -> String? {
+        do {
+            _ = try StaticPodManifest.pod(bytes, path: "it", nodeName: "node", now: Instant(nanosecondsSinceEpoch: 0))
+            var decoder = MessageJSONDecoder()
+            _ = try decoder.decode(YAMLReader.value(bytes), as: CoreV1.Pod.schema)
+            return decoder.unknownFields.first.map { "the unknown field \($0) is ignored" }
+        } catch {
+            return "\(error)"
         }
     }
 

@@ -32,7 +32,6 @@ enum StaticPodManifest {
         pod.metadata.annotations[StaticPod.sourceAnnotation] = "file"
         let seconds = now.secondsSinceEpoch
         pod.metadata.annotations["kubernetes.io/config.seen"] = TimeText.encode(seconds: seconds)
-        pod.spec.nodeName = nodeName
         // This toleration keeps taints from evicting a static pod.
         pod.spec.tolerations.append(
             CoreV1.Toleration {
@@ -41,6 +40,12 @@ enum StaticPodManifest {
             }
         )
         pod.status = CoreV1.PodStatus()
+        if let pods = ResourceRegistry.builtIn.resource(of: GroupVersionKind(apiVersion: "v1", kind: "Pod")),
+            let problem = Validation.create(pod.underlying, pods).first
+        {
+            throw OperationError("\(path) holds an invalid pod: \(problem)")
+        }
+        pod.spec.nodeName = nodeName
         return pod
     }
 

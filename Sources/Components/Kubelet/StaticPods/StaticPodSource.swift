@@ -1,4 +1,5 @@
 internal import Core
+internal import Glibc
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Linux
@@ -45,7 +46,17 @@ final class StaticPodSource: Sendable {
     @discardableResult
     func scan() async -> [CoreV1.Pod] {
         let (directory, nodeName, now) = (self.path, self.context.node.name, self.context.clock.now())
-        let results = (try? await FileThreads.run { try self.read(directory, nodeName: nodeName, now: now) }) ?? []
+        let results: [Result<CoreV1.Pod, OperationError>]
+        do {
+            results = try await FileThreads.run { try self.read(directory, nodeName: nodeName, now: now) }
+            self.context.logger.succeeded(to: "list static pod manifests", directory)
+        } catch let error as SyscallError where error.errno == ENOENT {
+            results = []
+        } catch {
+            // A directory that cannot be read says nothing about its pods.
+            self.context.logger.failed(to: "list static pod manifests", directory, cause: error, patience: .zero)
+            return self.pods.pods.filter(StaticPod.isStatic)
+        }
         var wanted: [CoreV1.Pod] = []
         for result in results {
             switch result {
@@ -81,7 +92,8 @@ final class StaticPodSource: Sendable {
             let path = "\(directory)/\(name)"
             guard Files.kind(of: "\(path)/.") != .directory else { return nil }
             do {
-                let bytes = try Files.read(path, upTo: 10 << 20)
+                // Opening a named pipe would wait for its writer.
+                let bytes = try Files.read(Descriptor(path: path, [.readOnly, .nonblocking]), path, upTo: 10 << 20)
                 if self.context.configuration.sharesPodManifestPath, StaticPodFile(bytes) == .otherObjects {
                     return nil
                 }

@@ -45,7 +45,9 @@ package struct StatusSurvey: Sendable {
         } else {
             status.pods = self.pods(try? await self.node.inventory())
         }
-        let files = self.addManifests(to: &status) + ImageArchives(directory: self.node.layout.images).findings
+        let files =
+            self.addManifests(to: &status) + ManifestDirectory(self.options).staticPodFindings
+            + ImageArchives(directory: self.node.layout.images).findings
         status.attention = await preflight + status.findings + files
         return status
     }
