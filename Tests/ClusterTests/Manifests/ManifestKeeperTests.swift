@@ -57,12 +57,47 @@ struct ManifestKeeperTests {
         }
     }
 
+    @Test func anObjectThatIsKeptKeepsItsNamespace() async throws {
+        try await ManifestScene.run { scene in
+            try scene.write(
+                "a/1.yaml",
+                Self.namespace,
+                Self.map("x", metadata: "namespace: shop, annotations: {martlet.io/prune: 'false'}")
+            )
+            try await scene.settle()
+            try Files.remove("\(scene.root)/a/1.yaml")
+            for _ in 1...2 { #expect(try await scene.settle() == []) }
+            #expect(await scene.has("namespaces/shop"))
+        }
+    }
+
+    @Test func onlyControlPlanesClaimObjects() async throws {
+        try await ManifestScene.run { scene in
+            _ = try await scene.client.create(CoreV1.Node { $0.metadata.name = "worker" })
+            _ = try await scene.client.create(
+                CoreV1.ConfigMap {
+                    ($0.metadata.namespace, $0.metadata.name) = ("default", "x")
+                    $0.metadata.annotations = [ManifestClaims.annotation: "worker=2000,no/name=2000"]
+                }
+            )
+            try scene.write("a/1.yaml", Self.map("x"))
+            #expect(try await scene.settle() == [])
+            #expect(await scene.get("\(Self.maps)/x")?["data"]?["key"] == "one")
+        }
+    }
+
+    @Test(arguments: [("name: c", ""), ("name: C_", "spec.containers[0].name"), ("name: c, comand: []", "comand")])
+    func faultsOfStaticPodsAreNamed(container: String, named: String) {
+        let problem = StaticPodFile.problem(in: Array("\(Self.pod)spec: {containers: [{image: i, \(container)}]}".utf8))
+        #expect(named.isEmpty ? problem == nil : problem?.contains(named) == true)
+    }
+
     @Test func damagedFilesDestroyNoData() async throws {
         try await ManifestScene.run { scene in
             try scene.write("a/1.yaml", Self.map("x"), Self.namespace)
             try await scene.settle()
             let unreadable = ["the manifest \(scene.root)/a/1.yaml cannot be read"]
-            for text in ["", "{apiVersion: v1, ki", "apiVersion: v1"] {
+            for text in ["", "\n", Self.map("x", metadata: "namespace: 1"), "{apiVersion: v1, ki", "apiVersion: v1"] {
                 try scene.write("a/1.yaml", text)
                 #expect(try await scene.settle() == unreadable)
             }
@@ -88,7 +123,13 @@ struct ManifestKeeperTests {
 
     @Test func theNewestCopyCountsAndTheLastOnePrunes() async throws {
         try await ManifestScene.run { scene in
-            for name in ["a", "b"] { _ = try await scene.client.create(CoreV1.Node { $0.metadata.name = name }) }
+            for name in ["a", "b"] {
+                _ = try await scene.client.create(
+                    CoreV1.Node {
+                        ($0.metadata.name, $0.metadata.labels) = (name, [NodeRegistration.controlPlaneLabel: ""])
+                    }
+                )
+            }
             try scene.write("a/1.yaml", Self.map("x", "old"))
             try scene.write("b/1.yaml", Self.map("x", "new"), modified: 2000)
             for node in ["a", "b", "a"] { try await scene.settle(node) }

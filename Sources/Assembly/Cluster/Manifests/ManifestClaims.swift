@@ -1,5 +1,6 @@
 internal import Core
 internal import Documents
+internal import KubernetesAPI
 
 /// The control planes whose manifests have an object, as an annotation of the object lists them: `a=1700000000,b=…`.
 ///
@@ -18,7 +19,9 @@ struct ManifestClaims: Equatable, Sendable {
         let text = object?["metadata"]?["annotations"]?[Self.annotation]?.string ?? ""
         for entry in text.split(separator: ",").prefix(Self.countMax) {
             let parts = entry.split(separator: "=")
-            if parts.count == 2 { self.times[String(parts[0])] = Int(parts[1]) }
+            if parts.count == 2, NameRules.dnsSubdomain(String(parts[0])).isEmpty {
+                self.times[String(parts[0])] = Int(parts[1])
+            }
         }
     }
 

@@ -10,6 +10,8 @@ struct ManifestClient {
     enum Pruning {
         /// The object is gone, or no longer this control plane's.
         case done
+        /// Its annotation keeps it, and it is no longer claimed.
+        case kept
         /// It would have been deleted, but is among those to spare.
         case spared
         /// Objects that stay would be deleted with it.
@@ -26,7 +28,7 @@ struct ManifestClient {
     private let client: KubernetesClient
     private let nodeName: String
     private var resources: [String: [JSONValue]] = [:]
-    private var nodeExists: [String: Bool] = [:]
+    private var isControlPlane: [String: Bool] = [:]
 
     init(_ client: KubernetesClient, nodeName: String) { (self.client, self.nodeName) = (client, nodeName) }
 
@@ -82,14 +84,13 @@ struct ManifestClient {
         return try await self.retryingConflicts { own in
             guard let found = try await own.find(request, accept: nil) else { return .done }
             var claims = try await own.claims(of: found)
+            let isKept = found["metadata"]?["annotations"]?[Self.pruneAnnotation] == "false"
             // An object without this node's claim is somebody else's, under the same name.
-            guard claims.times.removeValue(forKey: own.nodeName) != nil else { return .done }
-            let stays =
-                found["metadata"]?["annotations"]?[Self.pruneAnnotation] == "false"
-                || (reference.isNamespace && Self.lastingNamespaces.contains(reference.name))
+            guard claims.times.removeValue(forKey: own.nodeName) != nil else { return isKept ? .kept : .done }
+            let stays = isKept || (reference.isNamespace && Self.lastingNamespaces.contains(reference.name))
             guard claims.times.isEmpty, !stays else {
                 _ = try await own.write(claims, to: request, version: found.resourceVersion)
-                return .done
+                return isKept ? .kept : .done
             }
             guard !spared.contains(reference) else { return .spared }
             let kind = found["spec"]?["names"]?["kind"]?.string
@@ -122,15 +123,16 @@ struct ManifestClient {
         )
     }
 
-    /// Returns an object's claims, without those of control planes that have left the cluster.
+    /// Returns an object's claims, without those of nodes that are no control planes of the cluster.
     private mutating func claims(of object: JSONValue?) async throws -> ManifestClaims {
         var claims = ManifestClaims(of: object)
         for node in claims.times.keys where node != self.nodeName {
-            if self.nodeExists[node] == nil {
+            if self.isControlPlane[node] == nil {
                 let request = APIRequest(.get, CoreV1.Node.resource, name: node)
-                self.nodeExists[node] = try await self.find(request, accept: Self.metadataOnly) != nil
+                let labels = try await self.find(request, accept: Self.metadataOnly)?["metadata"]?["labels"]
+                self.isControlPlane[node] = labels?[NodeRegistration.controlPlaneLabel] != nil
             }
-            if self.nodeExists[node] == false { claims.times[node] = nil }
+            if self.isControlPlane[node] == false { claims.times[node] = nil }
         }
         return claims
     }

@@ -114,9 +114,13 @@ struct ManifestKeeper {
         with client: inout ManifestClient
     ) async throws -> [Finding] {
         let wanted = self.content.objects.map(\.reference)
-        let spared = former.filter { $0.mayHoldData && self.listing?[$0.file] != nil }
+        var spared = former.filter { $0.mayHoldData && self.listing?[$0.file] != nil }
         var findings: [Finding] = []
-        for reference in former.reversed() where !files.contains(reference.file) {
+        // Namespaces and CRDs come last, when it is known which of their objects stay.
+        let isLast = { (reference: ManifestObject.Reference) in reference.isNamespace || reference.isDefinition }
+        for reference in former.filter({ !isLast($0) }).reversed() + former.filter(isLast) {
+            defer { if former.contains(reference) { spared.append(reference) } }
+            guard !files.contains(reference.file) else { continue }
             let what = "the \(reference) is not pruned"
             do {
                 switch try await client.prune(reference, wanted: wanted, spared: spared) {
@@ -127,6 +131,10 @@ struct ManifestKeeper {
                     let cause = "it may hold data, and its file may be incomplete"
                     let remedy = "delete it with kubectl, or keep it with the annotation martlet.io/prune=false"
                     findings.append(Finding(what, cause: cause, remedy: remedy))
+                case .kept:
+                    // It is remembered for as long as a Namespace or a CRD could take it along.
+                    let isAtRisk = (wanted + former).contains { reference.depends(on: $0, definedKind: reference.kind) }
+                    if !isAtRisk { former.removeAll { $0 == reference } }
                 case .needed: break
                 }
                 self.logger.succeeded(to: "prune an object", "\(reference)")

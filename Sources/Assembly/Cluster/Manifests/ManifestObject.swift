@@ -52,7 +52,7 @@ struct ManifestObject: Sendable {
     /// - Throws: `BootstrapError` or `YAMLError` if any part of the file is not an object with a name.
     static func all(in bytes: [UInt8], file: String, modified: Int) throws -> [ManifestObject] {
         // A download that fails leaves an empty file.
-        guard !bytes.isEmpty else { throw BootstrapError(.file, "it is empty") }
+        guard bytes.contains(where: { $0 > UInt8(ascii: " ") }) else { throw BootstrapError(.file, "it is empty") }
         let values = try YAMLReader.documents(bytes).filter { $0 != .null }.flatMap { document in
             (document["kind"]?.string?.hasSuffix("List") == true ? document["items"]?.array : nil) ?? [document]
         }
@@ -65,10 +65,11 @@ struct ManifestObject: Sendable {
                 }
                 return text
             }
+            let namespace = value["metadata"]?["namespace"] ?? .null
             let reference = try Reference(
                 apiVersion: text(value["apiVersion"], "apiVersion"),
                 kind: text(value["kind"], "kind"),
-                namespace: value["metadata"]?["namespace"]?.string?.nonEmpty ?? "default",
+                namespace: [.null, ""].contains(namespace) ? "default" : text(namespace, "metadata.namespace"),
                 name: text(value["metadata"]?["name"], "metadata.name"),
                 file: file
             )
