@@ -90,7 +90,12 @@ struct LocalVolumeControllerTests {
         }
         var simulation = Self.cluster()
         simulation.create(quota(on: "standard"))
-        simulation.create(Self.claim(on: "b") { $0.spec.storageClassName = "local-path" })
+        simulation.create(
+            Self.claim(on: "b") {
+                $0.spec.storageClassName = "local-path"
+                $0.metadata.annotations[VolumeAnnotation.storageProvisioner] = CSI.LocalDriver.name
+            }
+        )
         simulation.settle()
         #expect(Self.node(ofClaim: simulation) == nil)
         #expect(simulation.events.contains { $0.contains("or add a quota on local-path.storageclass.") })

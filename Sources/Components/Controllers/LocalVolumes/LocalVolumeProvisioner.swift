@@ -22,6 +22,9 @@ struct LocalVolumeProvisioner: Controller {
                 return claim.map { [ObjectKey(namespace: $0.namespace, name: $0.name)] } ?? []
             },
             Watch(StorageV1.StorageClass.resource) { _, world in Self.waiting(world) },
+            Watch(CoreV1.ResourceQuota.resource) { change, world in
+                Self.waiting(world, namespace: change.metadata.namespace)
+            },
             DriverNode.watch { _, world in Self.waiting(world) },
             .custom { resource, change, world in
                 guard resource.groupResource == SnapshotContract.snapshots.groupResource else { return [] }
@@ -47,7 +50,29 @@ struct LocalVolumeProvisioner: Controller {
             let storageClass = world.storageClass(of: claim),
             storageClass.provisioner == CSI.LocalDriver.name
         else { return Reconciliation() }
+        if let text = Self.evadedQuota(of: claim, world) {
+            var refusal = Reconciliation()
+            refusal.events = [EventNote(object: claim, type: .warning, reason: "ProvisioningFailed", message: text)]
+            return refusal
+        }
         return ClaimProvisioning(claim: claim, storageClass: storageClass, world: copy world, now: now).reconcile()
+    }
+
+    /// Returns the message for a PVC that would pass a quota on the class that stands in for its own. Quotas count a
+    /// PVC under the name that it gives.
+    private static func evadedQuota(of claim: CoreV1.PersistentVolumeClaim, _ world: borrowing World) -> String? {
+        let (local, alias) = (StorageV1.StorageClass.localName, claim.spec.storageClassName ?? "")
+        guard world.get(StorageV1.StorageClass.self, ObjectKey(name: alias)) == nil else { return nil }
+        let limits = world.list(CoreV1.ResourceQuota.self, namespace: claim.metadata.namespace).flatMap {
+            $0.spec.hard.keys
+        }
+        let evaded = limits.sorted().first {
+            $0.hasPrefix(local + ".storageclass.") && !limits.contains(alias + $0.trimmingPrefix(local))
+        }
+        return evaded.map {
+            "the quota \($0) would not count this claim: use the class \"\(local)\", or add a quota on " + alias
+                + $0.trimmingPrefix(local)
+        }
     }
 
     private static func abandonCopy(

@@ -60,25 +60,7 @@ struct ClaimBinding {
             )
         }
         guard storageClass.hasProvisioner else { return self.pending() }
-        if let note = self.evadedQuotaNote(world) { return self.pending(note) }
         return self.provision(storageClass.provisioner)
-    }
-
-    /// Returns the event for a PVC that would pass a quota on the class that stands in for its own. Quotas count a PVC
-    /// under the name that it gives.
-    private func evadedQuotaNote(_ world: borrowing World) -> EventNote? {
-        guard self.standInNote(world) != nil else { return nil }
-        let (local, alias) = (StorageV1.StorageClass.localName, StorageV1.StorageClass.localAlias)
-        let limits = world.list(CoreV1.ResourceQuota.self, namespace: self.claim.metadata.namespace)
-            .flatMap { $0.spec.hard.keys }
-        let evaded = limits.sorted().first {
-            $0.hasPrefix(local + ".storageclass.") && !limits.contains(alias + $0.trimmingPrefix(local))
-        }
-        guard let evaded else { return nil }
-        let text =
-            "the quota \(evaded) would not count this claim: use the class \"\(local)\", or add a quota on "
-            + alias + evaded.trimmingPrefix(local)
-        return EventNote(object: self.claim, type: .warning, reason: "ProvisioningFailed", message: text)
     }
 
     /// Returns the event for a PVC whose StorageClass is missing and has a stand-in.

@@ -42,11 +42,6 @@ package struct VolumeBinderController: Controller {
                 }
                 .map { .claim(ObjectKey($0.metadata)) }
             },
-            Watch(CoreV1.ResourceQuota.resource) { change, world in
-                world.list(CoreV1.PersistentVolumeClaim.self, namespace: change.metadata.namespace)
-                    .filter { $0.spec.storageClassName == StorageV1.StorageClass.localAlias }
-                    .map { .claim(ObjectKey($0.metadata)) }
-            },
             Watch(CoreV1.Node.resource) { _, _ in [] },
         ]
     }
