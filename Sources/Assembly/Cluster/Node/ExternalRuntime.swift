@@ -69,6 +69,11 @@ extension ClusterOptions {
     /// Stops the pods of a node that does not run, each with its grace period, in whichever runtime they are.
     func stopPods(logger: Logger) async throws {
         try await self.externalRuntime?.stopPods(removes: false, logger: logger)
+        // A reboot removes the state directory. The runtime makes it again, and it must not look foreign afterwards.
+        let state = OwnedDirectory.state(self)
+        if let marker = DirectoryMarker.read(in: self.dataDirectory), case .nothing = try state.content() {
+            try state.claim(flags: marker.flags)
+        }
         try await RuntimeShutdown.run(self.runtimeConfiguration, logger: logger)
     }
 }

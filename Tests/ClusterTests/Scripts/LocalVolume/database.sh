@@ -40,6 +40,8 @@ timeout 100 $M up $F --detach >/dev/null; eventually starts 2
 k delete pods -l app=db >/dev/null; eventually starts 3
 echo "== restarted"
 $M stop --all $F >/dev/null; findmnt -rno TARGET | grep "^$D/"; rm -rf $D/state
+# After a reboot, this makes the state directory anew.
+$M stop --all $F >/dev/null
 timeout 100 $M up $F --detach >/dev/null; eventually starts 4
 echo "== reset"
 $M reset --delete-volumes $F | grep -E 'persistent|Nothing' | sed "s,$D,,"; ls $D/data 2>/dev/null
