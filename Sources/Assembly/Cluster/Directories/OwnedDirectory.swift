@@ -49,7 +49,7 @@ struct OwnedDirectory: Sendable {
     /// `images` is a common name, and a reset would remove whatever is in it.
     private func isPrepared(_ name: String) -> Bool {
         guard self.prepared.contains(name) else { return false }
-        return name != "images" || ImageArchives(directory: "\(self.path)/\(name)").areAlone
+        return name != "images" || ImageArchives(directory: "\(self.path)/\(name)").otherNames == []
     }
 
     private func isEmptyPlace(_ name: String) -> Bool {
@@ -70,6 +70,14 @@ struct OwnedDirectory: Sendable {
         case .nothing: break
         case .cluster(let known, _): marker.wasMade = known.wasMade
         case .foreign(let names):
+            if self.prepared.contains("images"), names.allSatisfy(self.prepared.contains),
+                let other = ImageArchives(directory: self.path + "/images").otherNames?.first
+            {
+                throw BootstrapError(
+                    .badOption,
+                    "\(self.path)/images/\(other) is not Martlet's, nor an image archive: move it elsewhere"
+                )
+            }
             guard names.allSatisfy({ self.isPrepared($0) || self.isEmptyPlace($0) }) else {
                 throw BootstrapError(
                     .badOption,

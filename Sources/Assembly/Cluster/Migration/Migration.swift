@@ -93,7 +93,11 @@ package struct Migration {
         do {
             _ = try restore.run()
         } catch {
-            throw BootstrapError(.file, "\(self.source.snapshot) cannot be restored as an etcd snapshot: \(error)")
+            let remedy = "It must be the whole file that `etcdctl snapshot save` or k3s has written."
+            throw BootstrapError(
+                .file,
+                "\(self.source.snapshot) cannot be restored as an etcd snapshot: \(error)\n\(remedy)"
+            )
         }
         let report = try await self.withStore(in: restore.dataDirectory) { store in
             let given = self.source.encryptionProviderConfig ?? own.userEncryptionPath

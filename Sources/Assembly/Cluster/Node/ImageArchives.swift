@@ -26,9 +26,10 @@ struct ImageArchives: Sendable {
         }
     }
 
-    /// True if the directory holds nothing but archives.
-    var areAlone: Bool {
-        (try? Files.names(in: self.directory))?.filter { $0 != TreeRemoval.lostAndFound } == self.names
+    /// The names of the directory's other entries; nil if it cannot be read.
+    var otherNames: [String]? {
+        let known = self.names + [TreeRemoval.lostAndFound]
+        return (try? Files.names(in: self.directory))?.filter { !known.contains($0) }
     }
 
     /// A record that cannot be read only makes the archives be imported again.

@@ -75,6 +75,7 @@ extension ImageStore {
         }
         let bytes = try source.files.read("manifest.json")
         let entries = try JSONFile.decode([DockerArchiveEntry].self, from: bytes, "manifest.json")
+        guard !entries.isEmpty else { throw RuntimeError(.notFound, "manifest.json lists no image") }
         return try entries.map { try self.importDocker($0, from: source) }
     }
 
