@@ -56,7 +56,8 @@ package final class APIServer: Sendable {
         self.baseStore = store
         let store: any KeyValueStore = encryption.map { EncryptedStore(base: store, encryption: $0) } ?? store
         let catalog = ResourceCatalog(configuration.features)
-        let servers = RemoteServers(logger: logger)
+        let registry = MetricRegistry()
+        let servers = RemoteServers(logger: logger, metrics: registry)
         let stored = StoredObjects(
             catalog: catalog,
             store: store,
@@ -67,7 +68,6 @@ package final class APIServer: Sendable {
         )
         let watchCaches = WatchCaches(store: store, clock: clock, logger: logger)
         let allocation = try Self.allocation(configuration, store)
-        let registry = MetricRegistry()
         let access = try Access(
             configuration: configuration,
             stored: stored,

@@ -84,13 +84,8 @@ struct AvailabilityCheck: Sendable {
     private func ask(_ service: APIService) async -> Outcome {
         let failure = await withTaskGroup(of: String?.self) { group in
             for _ in 0..<Self.attempts { group.addTask { await self.failure(of: service) } }
-            var last: String?
-            for await failure in group {
-                last = failure
-                guard failure != nil else { break }
-            }
-            group.cancelAll()
-            return last
+            // None is cancelled after the first success, since the server would log an error for each.
+            return await group.reduce("") { last, failure in last == nil ? nil : failure }
         }
         return failure.map { Outcome(status: .false, reason: "FailedDiscoveryCheck", message: $0) } ?? .passed
     }

@@ -63,9 +63,15 @@ final class RemoteServers: Sendable {
 
     let logger: Logger
     private let clients = Mutex<[Key: HTTPClient]>([:])
+    private let requests: Metric<Int>
 
-    init(logger: Logger) {
+    init(logger: Logger, metrics: MetricRegistry = MetricRegistry()) {
         self.logger = logger
+        self.requests = metrics.counter(
+            "rest_client_requests_total",
+            help: "Requests to webhooks, identity providers and aggregated servers, by status code and method.",
+            labels: ["code", "host", "method"]
+        )
     }
 
     /// Sends one request with a JSON body, or none, and reads the whole answer.
@@ -82,7 +88,12 @@ final class RemoteServers: Sendable {
         if body != nil { headers.append("content-type", "application/json") }
         if let token = peer.token { headers.append("authorization", "Bearer \(token)") }
         let head = HTTPRequestHead(method: method, path: peer.url.path, headers: headers)
+        // The name of a Service stands for all the addresses that its pods have over time.
+        let host = peer.serverName ?? peer.url.authority
+        var code = "<error>"
+        defer { if !Task.isCancelled { self.requests.add(to: [code, host, method]) } }
         let response = try await client.execute(head, body: body.map { ByteBuffer(bytes: $0) }, timeout: timeout)
+        code = String(response.status)
         let bytes = try await response.body.collect(upTo: Self.answerBytesMax)
         return Answer(
             status: response.status,
