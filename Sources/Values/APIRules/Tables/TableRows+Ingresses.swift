@@ -9,9 +9,8 @@ extension TableRows {
             columns: [.objectName(), "Class", "Hosts", "Address", "Ports", "Age"]
         ) { ingress, name, age, _ in
             let balancers = ingress.status.loadBalancer.ingress.map { (ip: $0.ip, hostname: $0.hostname) }
-            let legacyClass = ingress.metadata.annotations["kubernetes.io/ingress.class"]
             return [
-                name, .string(CellText.orNone(ingress.spec.ingressClassName ?? legacyClass)),
+                name, .string(CellText.orNone(ingress.spec.ingressClassName)),
                 .string(Self.hosts(ingress.spec.rules)),
                 .string(Self.addresses(balancers).joined(separator: ",")),
                 .string(ingress.spec.tls.isEmpty ? "80" : "80, 443"), age,
