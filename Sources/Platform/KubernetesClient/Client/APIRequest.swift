@@ -61,6 +61,15 @@ package struct APIRequest: Sendable {
 }
 
 extension APIRequest {
+    /// Throws if the name or the namespace would lead to another path. Servers decode `%2F` before they route, so a
+    /// deletion of the name `/` would delete the whole collection.
+    func checkNames() throws(StatusError) {
+        for (what, value) in [("resource name", self.name), ("namespace", self.namespace)] {
+            guard let value, let problem = NameRules.pathSegment(value).first else { continue }
+            throw StatusError.badRequest("invalid \(what) \(GoSyntax.quoted(value)): [\(problem)]")
+        }
+    }
+
     /// True for long-running requests, which have no timeout. The rule is the API server's.
     var isLongRunning: Bool {
         self.verb == .watch || ["log", "exec", "attach", "portforward", "proxy"].contains(self.subresource)

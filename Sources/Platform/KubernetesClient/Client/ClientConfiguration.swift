@@ -22,6 +22,8 @@ package struct ClientConfiguration: Sendable {
     package var headers: [(name: String, value: String)] = []
     /// The timeout for requests that are not long-running; nil for none.
     package var requestTimeout: Duration? = .seconds(60)
+    /// True if the server may lack HTTP/2, as some proxies in front of an API server do.
+    package var allowsHTTP1 = false
     /// The namespace to use when none is given.
     package var namespace = "default"
     /// The registry of the client's component, in which its requests are counted. Copies of this value share it.

@@ -29,10 +29,12 @@ package struct HTTPAPITransport: APITransport {
 
     /// A transport to one server; nothing is connected yet.
     package init(_ configuration: ClientConfiguration, logger: Logger) throws {
+        var options = HTTPClientOptions(proxy: configuration.proxy)
+        if configuration.allowsHTTP1 { options.version = configuration.tls == nil ? .http1 : .negotiated }
         self.http = try HTTPClient(
             endpoint: configuration.endpoint,
             tls: configuration.tls,
-            options: HTTPClientOptions(proxy: configuration.proxy),
+            options: options,
             logger: logger
         )
         self.upgrading = UpgradingClient(configuration, logger: logger)
@@ -62,6 +64,7 @@ package struct HTTPAPITransport: APITransport {
     }
 
     package func send(_ request: APIRequest) async throws -> APIResponse {
+        try request.checkNames()
         var head = HTTPRequestHead(
             method: request.verb.method,
             path: self.pathPrefix + request.path,
@@ -105,6 +108,7 @@ package struct HTTPAPITransport: APITransport {
     }
 
     package func upgrade(_ request: APIRequest, subprotocols: [String]) async throws -> UpgradedConnection {
+        try request.checkNames()
         var random = SystemRandomNumberGenerator()
         let key = WebSocketHandshake.key((0..<16).map { _ in UInt8.random(in: 0...255, using: &random) })
         var headers = self.headers
