@@ -457,8 +457,7 @@ let package = Package(
         tests(
             "CommandLineToolTests",
             [
-                "Core", "Documents", "Wire", "KubernetesAPI", "APIRules", "Transport", "KubernetesClient",
-                "CommandLineTool", nio,
+                "Core", "Documents", "Wire", "KubernetesAPI", "APIRules", "KubernetesClient", "CommandLineTool", nio,
                 arguments,
             ]
         ),

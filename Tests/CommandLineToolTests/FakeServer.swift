@@ -5,7 +5,6 @@ import KubernetesClient
 import NIOCore
 import Synchronization
 import Testing
-import Transport
 import Wire
 
 @testable import CommandLineTool
@@ -34,8 +33,6 @@ final class FakeServer: APITransport, OutputStreams {
     var session: Session {
         Session(
             client: KubernetesClient(transport: self),
-            configuration: ClientConfiguration(endpoint: .tcp(host: "::1", port: 1), tls: nil, userAgent: "test"),
-            namespace: "default",
             terminal: self
         )
     }

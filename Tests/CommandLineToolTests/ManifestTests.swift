@@ -33,6 +33,10 @@ struct ManifestTests {
         #expect(found.problems.first?.hasPrefix("error parsing f: error converting YAML to JSON: yaml: line ") == true)
     }
 
+    @Test func aDocumentMayBeginOnTheLineOfItsSeparator() {
+        #expect(self.read("\(self.map("a"))--- !!map\n\(self.map("b"))").names == ["a", "b"])
+    }
+
     @Test func unknownKindsStopNothing() {
         let unknown = "apiVersion: v1\nkind: Nope\nmetadata: {name: x}\n"
         let found = self.read([self.map("a"), unknown, self.map("b")].joined(separator: "---\n"))

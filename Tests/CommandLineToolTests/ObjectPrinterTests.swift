@@ -49,10 +49,10 @@ struct ObjectPrinterTests {
         var table = ObjectTable(self.answer, now: Self.now)
         var printer = ObjectPrinter(format: .table(isWide: false))
         let maps = try self.resource("configmaps")
-        table.rows = [ObjectTable.Row(cells: ["a-long-name", 1], metadata: .null)]
+        table.rows = [ObjectTable.Row(cells: ["a-long-name", 1], object: .null)]
         #expect(printer.text(table, of: maps) == "NAME          DATA\na-long-name   1\n")
         printer.showsHeaders = false
-        table.rows = [ObjectTable.Row(cells: ["a", 2], metadata: .null)]
+        table.rows = [ObjectTable.Row(cells: ["a", 2], object: .null)]
         #expect(printer.text(table, of: maps) == "a             2\n")
     }
 
@@ -75,10 +75,11 @@ struct ObjectPrinterTests {
         let list: JSONValue = [
             "kind": "ConfigMapList", "items": [["metadata": ["name": "a", "managedFields": [["manager": "x"]]]]],
         ]
-        let text = ObjectPrinter(format: .yaml).text(maps.objects(in: list), isList: false)
+        var (printer, other) = (ObjectPrinter(format: .yaml), ObjectPrinter(format: .yaml))
+        let text = try printer.text(maps.objects(in: list)[0])
         #expect(text == "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: a\n")
         #expect(
-            ObjectPrinter(format: .yaml).text([], isList: true)
+            try other.text(list: [])
                 == "apiVersion: v1\nitems: []\nkind: List\nmetadata:\n  resourceVersion: \"\"\n"
         )
     }

@@ -18,7 +18,20 @@ package struct CommandError: Error, Sendable, CustomStringConvertible {
 
     /// Returns the error for an invalid command line.
     static func usage(_ message: String, of command: String) -> CommandError {
-        CommandError("\(message)\nSee 'mctl \(command) -h' for help and examples")
+        CommandError("\(message)\nSee '\(MctlCommand.name) \(command) -h' for help and examples")
+    }
+
+    /// Returns the error for a command line that names no type, after a hint on standard error.
+    static func noResource(for command: String, _ session: Session) -> CommandError {
+        let hint = "Use \"\(MctlCommand.name) api-resources\" for a complete list of supported resources."
+        session.terminal.writeError("You must specify the type of resource to \(command). \(hint)\n\n")
+        let explain = "\(MctlCommand.name) explain"
+        let advice = "Use \"\(explain) <resource>\" for a detailed description of that resource (e.g. \(explain) pods)."
+        return .usage("Required resource not specified.\n" + advice, of: command)
+    }
+
+    static func timedOut(on object: Manifest) -> CommandError {
+        CommandError("timed out waiting for the condition on \(object.resource.plural)/\(object.name)")
     }
 
     package var description: String { self.message }
@@ -53,6 +66,9 @@ extension CommandError {
         case let failures as CommandFailures: failures.description
         case let error as CommandError: error.prefix + error.message
         case let error as StatusError where error.isInvalid: Self.describe(invalid: error.status)
+        case let error as StatusError where error.code == 401:
+            "error: You must be logged in to the server (\(error.message))"
+        case let error as SelectorError: "error: " + error.message
         case let error as StatusError: Self.describe(refusal: error)
         case let error as SyscallError:
             "error: \(error.call) \(error.object): \(ErrorNumber.text(error.errno).lowercased())"
@@ -90,7 +106,32 @@ struct CommandFailures: Error, CustomStringConvertible {
     }
 }
 
+extension [any Error] {
+    /// Runs `body`, and appends its error.
+    mutating func collect(_ body: () async throws -> Void) async {
+        do {
+            try await body()
+        } catch {
+            self.append(error)
+        }
+    }
+
+    /// Throws the errors together, if there are any.
+    func throwAll() throws {
+        if !self.isEmpty { throw CommandFailures(self) }
+    }
+}
+
 extension StatusError {
+    /// Runs `body`, and prefixes the action to the message of the server's error.
+    static func when<Result>(_ doing: String, _ body: () async throws -> Result) async throws -> Result {
+        do {
+            return try await body()
+        } catch let error as StatusError {
+            throw error.when(doing)
+        }
+    }
+
     /// Returns the error with the action that failed prefixed to the server's message.
     func when(_ doing: String) -> StatusError {
         var error = self

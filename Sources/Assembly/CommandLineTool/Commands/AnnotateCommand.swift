@@ -1,16 +1,20 @@
 internal import ArgumentParser
+internal import Documents
 
 /// `mctl annotate TYPE NAME KEY=VALUE KEY-`.
-struct AnnotateCommand: SessionCommand {
+struct AnnotateCommand: MetadataCommand {
     static let configuration = CommandConfiguration(
         commandName: "annotate",
         abstract: "Update the annotations on a resource."
     )
+    static let noun = "annotation"
 
-    @OptionGroup var global: GlobalOptions
+    @OptionGroup(title: "Connection") var global: GlobalOptions
+    @OptionGroup var changes: ChangeOptions
+    @OptionGroup var printing: PrintOptions
+    @OptionGroup var files: ManifestOptions
+    @OptionGroup var selectors: SelectorOptions
     @OptionGroup var change: MetadataChange
 
-    func run(_ session: Session) async throws {
-        try await self.change.run(session, field: "annotations", noun: "annotation") { _, _, _ in "annotated" }
-    }
+    func action(before: JSONValue, after: JSONValue) -> String { "annotated" }
 }

@@ -10,7 +10,7 @@ struct AttachCommand: SessionCommand {
         abstract: "Attach to a process that is already running inside an existing container."
     )
 
-    @OptionGroup var global: GlobalOptions
+    @OptionGroup(title: "Connection") var global: GlobalOptions
     @OptionGroup var wait: PodWaitOptions
     @Argument(help: "POD, TYPE/NAME or TYPE NAME") var targets: [String] = []
     @OptionGroup var streams: PodStreamOptions

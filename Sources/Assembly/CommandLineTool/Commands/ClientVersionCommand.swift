@@ -1,7 +1,5 @@
 internal import ArgumentParser
-internal import Core
 internal import Documents
-internal import KubernetesAPI
 internal import KubernetesClient
 
 /// `mctl version`.
@@ -11,21 +9,33 @@ struct ClientVersionCommand: AsyncParsableCommand {
         abstract: "Print the client and server version information."
     )
 
-    /// The part that needs a kubeconfig.
-    private struct OfServer: SessionCommand {
-        @OptionGroup var global: GlobalOptions
+    enum Format: String, CaseIterable, ExpressibleByArgument { case json, yaml }
 
-        func run(_ session: Session) async throws {
-            let version = try await session.client.json(APIRequest(path: "/version"))
-            session.terminal.write("Server Version: \(version["gitVersion"]?.string ?? "")\n")
+    @OptionGroup(title: "Connection") var global: GlobalOptions
+    @Flag(help: "Print the client's version only; no server is needed.") var client = false
+    @Option(name: .shortAndLong, help: "Output format.") var output: Format?
+
+    func run() async throws {
+        let numbers = String(ProductVersion.kubernetes.dropFirst()).parts(".").map(JSONValue.string)
+        var versions: JSONValue = [
+            "clientVersion": [
+                "major": numbers[0], "minor": numbers[1], "gitVersion": .string(ProductVersion.kubernetes),
+                "platform": .string(ProductVersion.platform),
+            ]
+        ]
+        defer { StandardTerminal().write(lines: self.lines(versions)) }
+        guard !self.client else { return }
+        versions[at: "serverVersion"] = try await Session.with(self.global) {
+            try await $0.client.json(APIRequest(path: "/version"))
         }
     }
 
-    @OptionGroup private var server: OfServer
-    @Flag(name: .long, help: "Print the client's version only; no server is needed.") var client = false
-
-    func run() async throws {
-        StandardTerminal().write("Client Version: \(ProductVersion.kubernetes)\n")
-        if !self.client { try await self.server.run() }
+    private func lines(_ versions: JSONValue) -> [String] {
+        switch self.output {
+        case .json: [ObjectPrinter.indented(versions, step: "  ")]
+        case .yaml: [YAMLWriter.text(versions.sorted)]
+        case nil:
+            zip(["Client", "Server"], versions.members("")).map { "\($0) Version: \($1.value.text("gitVersion"))" }
+        }
     }
 }

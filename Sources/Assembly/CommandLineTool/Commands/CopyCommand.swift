@@ -14,7 +14,7 @@ struct CopyCommand: SessionCommand {
         abstract: "Copy files and directories to and from containers."
     )
 
-    @OptionGroup var global: GlobalOptions
+    @OptionGroup(title: "Connection") var global: GlobalOptions
     @Argument(help: "[[NAMESPACE/]POD:]PATH, from and to") var specs: [String] = []
     @Option(name: [.short, .long], help: "The container; default: the pod's default or first one.")
     var container: String?

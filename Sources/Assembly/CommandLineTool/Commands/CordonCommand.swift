@@ -8,18 +8,22 @@ internal import Wire
 struct NodeArguments: ParsableArguments {
     @Argument(help: "NODE ...") var names: [String] = []
     @Option(name: [.customShort("l"), .long], help: "Selector (label query).") var selector = ""
+    @Option(help: "Change nothing, and only report.") var dryRun = ChangeOptions.DryRun.off
 
     /// Marks the nodes, and returns their names.
     @discardableResult
     func mark(unschedulable: Bool, for command: String, in session: Session) async throws -> [String] {
         let nodes = try await self.nodes(for: command, in: session)
         let patch: JSONValue = ["spec": ["unschedulable": unschedulable ? true : .null]]
+        var writer = ObjectWriter(session: session, manager: "kubectl", dryRun: self.dryRun)
         for node in nodes {
             let (name, isSo) = (node.metadata.name, node.spec.unschedulable == unschedulable)
-            if !isSo {
-                try await session.client.patch(CoreV1.Node.self, name: name, patchType: .merge, bytes: patch.encoded)
-            }
-            session.terminal.write("node/\(name) \(isSo ? "already " : "")\(unschedulable ? "" : "un")cordoned\n")
+            let object = Manifest(
+                resource: try ServedResources.builtIn.resource(named: "nodes"),
+                json: ["metadata": ["name": .string(name)]]
+            )
+            if !isSo { _ = try await writer.send(.patch(.merge), object, patch: patch) }
+            try writer.report(object, "\(isSo ? "already " : "")\(unschedulable ? "" : "un")cordoned")
         }
         return nodes.map(\.metadata.name)
     }
@@ -45,7 +49,7 @@ struct NodeArguments: ParsableArguments {
 struct CordonCommand: SessionCommand {
     static let configuration = CommandConfiguration(commandName: "cordon", abstract: "Mark node as unschedulable.")
 
-    @OptionGroup var global: GlobalOptions
+    @OptionGroup(title: "Connection") var global: GlobalOptions
     @OptionGroup var nodes: NodeArguments
 
     func run(_ session: Session) async throws {
@@ -57,7 +61,7 @@ struct CordonCommand: SessionCommand {
 struct UncordonCommand: SessionCommand {
     static let configuration = CommandConfiguration(commandName: "uncordon", abstract: "Mark node as schedulable.")
 
-    @OptionGroup var global: GlobalOptions
+    @OptionGroup(title: "Connection") var global: GlobalOptions
     @OptionGroup var nodes: NodeArguments
 
     func run(_ session: Session) async throws {

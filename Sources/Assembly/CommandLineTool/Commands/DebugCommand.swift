@@ -13,7 +13,7 @@ struct DebugCommand: SessionCommand {
         abstract: "Create debugging sessions for troubleshooting workloads and nodes."
     )
 
-    @OptionGroup var global: GlobalOptions
+    @OptionGroup(title: "Connection") var global: GlobalOptions
     @OptionGroup var options: DebugOptions
     @Argument(help: "POD or TYPE/NAME") var target: String?
     @Argument(parsing: .postTerminator, help: "The command and its arguments.") var command: [String] = []
@@ -34,7 +34,11 @@ struct DebugCommand: SessionCommand {
         )
         guard let (pod, container) = try await self.make(pods, target: target, in: session), self.options.attaches
         else { return }
-        try await DebugAttachment(options: self.options).run(pod, container: container, session)
+        try await DebugAttachment(stdin: self.options.stdin, tty: self.options.tty, quiet: self.options.quiet).run(
+            pod,
+            container: container,
+            session
+        )
     }
 
     /// Sets up the debugging, and returns the pod and the name of its debug container; nil if there is no such

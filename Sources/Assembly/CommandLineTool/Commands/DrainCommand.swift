@@ -13,7 +13,7 @@ struct DrainCommand: SessionCommand {
     )
     private static let retrySeconds = 5
 
-    @OptionGroup var global: GlobalOptions
+    @OptionGroup(title: "Connection") var global: GlobalOptions
     @OptionGroup var nodes: NodeArguments
     @Flag(name: .long, help: "Continue even if there are pods that declare no controller.") var force = false
     @Flag(name: .long, help: "Leave the pods of DaemonSets alone.") var ignoreDaemonsets = false
@@ -61,10 +61,13 @@ struct DrainCommand: SessionCommand {
         }
         for node in try await self.nodes.mark(unschedulable: true, for: "drain", in: session) {
             let pods = try await self.pods(on: node, in: session)
+            let dryRun = self.nodes.dryRun
             try await withThrowingTaskGroup(of: Void.self) { group in
                 for pod in pods {
-                    session.terminal.write("evicting pod \(ObjectKey(pod.metadata))\n")
-                    group.addTask { [gracePeriod] in try await Self.evict(pod, seconds: gracePeriod, in: session) }
+                    session.terminal.write("evicting pod \(ObjectKey(pod.metadata))\(dryRun.remark)\n")
+                    group.addTask { [gracePeriod] in
+                        try await Self.evict(pod, seconds: gracePeriod, dryRun: dryRun, in: session)
+                    }
                 }
                 if timeout > .zero {
                     group.addTask { [text = self.timeout] in
@@ -75,7 +78,7 @@ struct DrainCommand: SessionCommand {
                 for _ in pods { try await group.next() }
                 group.cancelAll()
             }
-            session.terminal.write("node/\(node) drained\n")
+            session.terminal.write("node/\(node) drained\(dryRun.remark)\n")
         }
     }
 
@@ -103,11 +106,15 @@ struct DrainCommand: SessionCommand {
         return pods.filter { !Obstacle.daemonSet.applies(to: $0) }
     }
 
-    private static func evict(_ pod: CoreV1.Pod, seconds: Int64, in session: Session) async throws {
+    private static func evict(_ pod: CoreV1.Pod, seconds: Int64, dryRun: ChangeOptions.DryRun, in session: Session)
+        async throws
+    {
+        guard dryRun != .client else { return }
         let (namespace, name, uid) = (pod.metadata.namespace, pod.metadata.name, pod.metadata.uid)
         // The UID precondition protects a StatefulSet's replacement pod, which has the same name on another node.
         var options: JSONObject = ["preconditions": ["uid": .string(uid)]]
         if seconds >= 0 { options["gracePeriodSeconds"] = .integer(seconds) }
+        if dryRun == .server { options["dryRun"] = ["All"] }
         let eviction: JSONValue = [
             "apiVersion": "policy/v1", "kind": "Eviction", "metadata": ["name": .string(name)],
             "deleteOptions": .object(options),
@@ -130,6 +137,7 @@ struct DrainCommand: SessionCommand {
                 break
             }
         }
+        guard dryRun == .off else { return }
         try await session.awaitGone(ObjectKey(pod.metadata), in: resource, uid: uid)
         session.terminal.write("pod/\(name) evicted\n")
     }

@@ -19,37 +19,22 @@ struct EditCommand: SessionCommand {
         """
     private static let cancelled = "Edit cancelled, no changes made."
 
-    @OptionGroup var global: GlobalOptions
-    @Argument(help: "TYPE NAME or TYPE/NAME") var targets: [String]
+    @OptionGroup(title: "Connection") var global: GlobalOptions
+    @OptionGroup var files: ManifestOptions
+    @Argument(help: "TYPE NAME or TYPE/NAME") var targets: [String] = []
 
     func run(_ session: Session) async throws {
-        for reference in try ResourceReference.parse(self.targets, in: try await session.discover()) {
-            let resource = reference.resource
-            let namespace = resource.isNamespaced ? session.namespace : nil
-            var objects: [JSONValue] = []
-            if reference.names.isEmpty {
-                let list = APIRequest(.list, resource.groupVersionResource, namespace: namespace)
-                objects = resource.objects(in: try await session.client.json(list))
-            }
-            for name in reference.names {
-                let get = APIRequest(.get, resource.groupVersionResource, namespace: namespace, name: name)
-                objects.append(try await session.client.json(get))
-            }
-            for object in objects { try await self.edit(object, resource: resource, namespace: namespace, in: session) }
+        try await ObjectSelection(arguments: self.targets, files: self.files, listsByDefault: true).forEach(session) {
+            try await self.edit($0, in: session)
         }
     }
 
-    private func edit(
-        _ object: JSONValue,
-        resource: ServedResource,
-        namespace: String?,
-        in session: Session
-    ) async throws {
+    private func edit(_ object: Manifest, in session: Session) async throws {
+        let (resource, name) = (object.resource, object.name)
         let path = "\(CurrentProcess.temporaryDirectory)/mctl-edit-\(UUID().uuidString).yaml"
-        let printer = ObjectPrinter(format: .yaml)
-        var text = printer.text([object], isList: false)
+        var printer = ObjectPrinter(format: .yaml)
+        var text = try printer.text(object.json)
         let original = try YAMLReader.value(Array(text.utf8))
-        let name = object["metadata"]?["name"]?.string ?? ""
         var problem = ""
         while true {
             let shown = Self.notice + (problem.isEmpty ? "" : problem + "#\n") + text
@@ -67,18 +52,17 @@ struct EditCommand: SessionCommand {
                 .joined(separator: "\n")
             do {
                 let changed = try YAMLReader.value(Array(text.utf8))
-                guard changed != .null, let patch = MergePatch.difference(from: original, to: changed) else {
+                guard changed != .null, changed != original else {
                     try? Files.remove(path)
                     return session.terminal.writeError(Self.cancelled + "\n")
                 }
-                guard patch["apiVersion"] == nil, patch["kind"] == nil, patch["metadata"]?["name"] == nil else {
+                guard ["apiVersion", "kind", "metadata.name"].allSatisfy({ changed[at: $0] == original[at: $0] }) else {
                     session.terminal.writeError(kept)
                     throw CommandError("At least one of apiVersion, kind and name was changed")
                 }
-                let type = APIVerb.patch(.merge)
-                var request = APIRequest(type, resource.groupVersionResource, namespace: namespace, name: name)
-                request.query = [("fieldManager", "kubectl-edit")]
-                _ = try await session.send(patch, request)
+                let writer = ObjectWriter(session: session, manager: "kubectl-edit", dryRun: .off).strict
+                let patch = ThreeWayPatch(last: original, modified: changed, live: original, schema: resource.schema)
+                _ = try await writer.send(.patch(patch.type), object, patch: patch.json)
                 try? Files.remove(path)
                 return session.terminal.write("\(resource.objectPrefix)/\(name) edited\n")
             } catch let error as YAMLError {

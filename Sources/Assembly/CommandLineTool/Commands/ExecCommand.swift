@@ -9,7 +9,7 @@ struct ExecCommand: SessionCommand {
         abstract: "Execute a command in a container."
     )
 
-    @OptionGroup var global: GlobalOptions
+    @OptionGroup(title: "Connection") var global: GlobalOptions
     @OptionGroup var files: ManifestOptions
     @OptionGroup var wait: PodWaitOptions
     @Argument(help: "POD or TYPE/NAME") var target: String?
@@ -52,8 +52,9 @@ struct ExecCommand: SessionCommand {
 
     private func target(_ session: Session) async throws -> PodTarget {
         if let name = self.target { return try await PodTarget(name, session) }
-        let (manifests, failures) = try self.files.read(try await session.discover())
-        if !failures.isEmpty { throw CommandFailures(failures) }
+        var failures: [any Error] = []
+        let manifests = try await self.files.read(session, failures: &failures)
+        try failures.throwAll()
         guard let manifest = manifests.first, manifests.count == 1 else {
             throw CommandError("cannot exec into multiple objects at a time")
         }
@@ -61,7 +62,7 @@ struct ExecCommand: SessionCommand {
             resource: manifest.resource,
             object: try await session.client.get(
                 manifest.resource.groupVersionResource,
-                namespace: try manifest.targetNamespace(session, flag: self.global.namespace),
+                namespace: manifest.namespace,
                 name: manifest.name
             )
         )

@@ -4,206 +4,199 @@ internal import Documents
 internal import KubernetesAPI
 internal import KubernetesClient
 
-/// `mctl get TYPE [NAME] [-o wide|yaml|json|name] [-w] [-l SELECTOR] [-A]`.
+/// `mctl get TYPE [NAME] [-o FORMAT] [-w] [-l SELECTOR] [-A]`.
 struct GetCommand: SessionCommand {
-    static let configuration = CommandConfiguration(
-        commandName: "get",
-        abstract: "Display one or many resources."
-    )
+    static let configuration = CommandConfiguration(commandName: "get", abstract: "Display one or many resources.")
 
-    @OptionGroup var global: GlobalOptions
+    @OptionGroup(title: "Connection") var global: GlobalOptions
     @OptionGroup var files: ManifestOptions
+    @OptionGroup var selectors: SelectorOptions
+    @OptionGroup var printing: PrintOptions
     @Argument(help: "TYPE [NAME ...] or TYPE/NAME ...") var targets: [String] = []
-    @Option(name: [.short, .long], help: "Output format: wide, yaml, json or name.") var output: String?
-    @Option(name: [.customShort("l"), .long], help: "Selector (label query).") var selector = ""
-    @Option(name: .long, help: "Selector (field query).") var fieldSelector = ""
-    @Flag(name: [.customShort("A"), .long], help: "List across all namespaces.") var allNamespaces = false
-    @Flag(name: [.short, .long], inversion: .prefixedNo, help: "After listing, watch for changes.")
-    var watch = false
-    @Flag(name: .long, help: "Show all labels as the last column.") var showLabels = false
-    @Flag(name: .long, help: "Show the kind of each object.") var showKind = false
-    @Flag(name: .long, help: "Keep managedFields when printing objects in JSON or YAML.") var showManagedFields = false
-    @Flag(name: .long, help: "Don't print headers.") var noHeaders = false
-    @Flag(name: .long, help: "Return no error when an object is absent.") var ignoreNotFound = false
+    @Flag(name: .shortAndLong, help: "After listing, watch for changes.") var watch = false
+    @Flag(help: "Watch for changes without listing first.") var watchOnly = false
+    @Flag(help: "In a watch, print the type of each change too.") var outputWatchEvents = false
+    @Option(help: "JSONPath of the field to sort by, such as .metadata.name.") var sortBy: String?
+    @Option(name: [.customShort("L"), .long], help: "Labels to show as columns.") var labelColumns: [String] = []
+    @Flag(help: "Show all labels as the last column.") var showLabels = false
+    @Flag(help: "Show the kind of each object.") var showKind = false
+    @Flag(help: "Don't print headers.") var noHeaders = false
+    @Flag(help: "Return no error when an object is absent.") var ignoreNotFound = false
+    @Option(help: "The subresource to get, such as status or scale.") var subresource: String?
+    @Option(help: "Number of objects in each response to a list; 0 for all at once.") var chunkSize = 500
+    @Option(help: "A path of the server to GET.") var raw: String?
+
+    /// The response to one query, whose pages have been joined.
+    private struct Answer {
+        var resource: ServedResource
+        var table: ObjectTable?
+        var objects: [JSONValue] = []
+        var version = ""
+    }
+
+    private var watches: Bool { self.watch || self.watchOnly }
 
     func run(_ session: Session) async throws {
-        let format = try OutputFormat(self.output)
-        let served = try await session.discover()
-        var failures: [any Error] = []
-        let requests = try self.requests(session, served: served, failures: &failures)
-        guard !self.watch || requests.count == 1 else {
+        if let path = self.raw {
+            guard self.targets.isEmpty else {
+                throw CommandError("arguments may not be passed when --raw is specified")
+            }
+            return try await session.sendRaw(
+                path.contains("watch=") || path.contains("follow=") ? .watch : .get,
+                to: path
+            )
+        }
+        guard !self.targets.isEmpty || !self.files.isEmpty else { throw CommandError.noResource(for: "get", session) }
+        var (printer, failures) = (try self.printing.printer(), [any Error]())
+        let order = try self.sortBy?.nonEmpty.map(ObjectOrder.init)
+        let selection = ObjectSelection(
+            arguments: self.targets,
+            files: self.files,
+            selectors: self.selectors,
+            listsByDefault: true
+        )
+        let queries = try await selection.queries(session, failures: &failures)
+        guard !self.watches || queries.count == 1 else {
             throw CommandError("you may only specify a single resource type")
         }
-        var answers: [(ServedResource, JSONValue)] = []
-        for (resource, request) in requests {
+        var answers: [Answer] = []
+        for query in queries {
             do {
-                answers.append((resource, try await session.client.json(Self.shown(request, format))))
+                answers.append(try await self.fetch(query, asTable: printer.format.isTable, session))
             } catch let error as StatusError where error.isNotFound && self.ignoreNotFound {
                 continue
             } catch {
-                failures.append(self.worded(error, resource: resource, request: request))
+                failures.append(await session.blamingNamespace(self.worded(error, query), query.request.namespace))
             }
         }
-        var printer = ObjectPrinter(format: format)
         printer.showsHeaders = !self.noHeaders
-        printer.showsKind = self.showKind || Set(requests.map(\.0)).count > 1
-        printer.showsNamespace = self.allNamespaces
+        printer.showsKind = self.showKind || Set(queries.map(\.resource)).count > 1
+        printer.showsNamespace = self.selectors.allNamespaces
         printer.showsLabels = self.showLabels
-        printer.showsManagedFields = self.showManagedFields
-        if !answers.isEmpty {
-            self.print(
-                answers,
-                isList: requests.count != 1 || requests.first?.1.name == nil,
-                printer: &printer,
-                in: session
-            )
+        printer.labelColumns = self.labelColumns.splitAtCommas
+        if self.watches, let answer = answers.first {
+            return try await self.follow(queries[0], after: answer, printer: &printer, session)
         }
-        if !failures.isEmpty { throw CommandFailures(failures) }
-        if self.watch, let (resource, request) = requests.first, let (_, answer) = answers.first {
-            let version = answer["metadata"]?["resourceVersion"]?.string ?? ""
-            try await self.follow(resource, request: request, from: version, printer: &printer, in: session)
+        let objects = answers.flatMap(\.objects)
+        if printer.format.isTable {
+            if try !self.printTables(answers, order: order, printer: printer, session), failures.isEmpty,
+                !self.ignoreNotFound
+            {
+                session.sayNothingFound(inNamespace: queries.allSatisfy { $0.request.namespace != nil })
+            }
+        } else if queries.count == 1, queries[0].request.name != nil {
+            for object in objects { session.terminal.write(try printer.text(object)) }
+        } else if !objects.isEmpty || !self.ignoreNotFound {
+            session.terminal.write(try printer.text(list: try order?.sorted(objects) { $0 } ?? objects))
         }
+        try failures.throwAll()
     }
 
-    /// The API requests to send, in command line order.
-    private func requests(
-        _ session: Session,
-        served: ServedResources,
-        failures: inout [any Error]
-    ) throws -> [(ServedResource, APIRequest)] {
-        if !self.files.isEmpty {
-            return try self.files.requests(
-                session,
-                served: served,
-                namespace: self.global.namespace,
-                failures: &failures
-            )
+    private func fetch(_ query: ObjectSelection.Query, asTable: Bool, _ session: Session) async throws -> Answer {
+        var (request, answer, token) = (query.request, Answer(resource: query.resource), "")
+        guard self.subresource == nil || request.name != nil else {
+            throw CommandError("subresource cannot be used when bulk resources are specified")
         }
-        guard !self.targets.isEmpty else {
-            session.terminal.writeError("You must specify the type of resource to get.\n\n")
-            throw CommandError.usage("Required resource not specified.", of: "get")
-        }
-        return try ResourceReference.parse(self.targets, in: served).flatMap { reference in
-            let resource = reference.resource
-            let namespace = resource.isNamespaced && !self.allNamespaces ? session.namespace : nil
-            guard !reference.names.isEmpty else {
-                var request = APIRequest(.list, resource.groupVersionResource, namespace: namespace)
-                request.query = self.selection
-                return [(resource, request)]
+        request.subresource = self.subresource
+        if asTable { request.accept = ObjectTable.accepted }
+        if asTable, self.sortBy != nil { request.query.append(("includeObject", "Object")) }
+        if request.verb == .list, self.chunkSize > 0 { request.query.append(("limit", String(self.chunkSize))) }
+        repeat {
+            var next = request
+            if !token.isEmpty { next.query.append(("continue", token)) }
+            let page = try await session.client.json(next)
+            (token, answer.version) = (page.text("metadata.continue"), page.text("metadata.resourceVersion"))
+            if asTable {
+                let table = ObjectTable(page, now: SystemWallClock().now(), keepsObjects: self.sortBy != nil)
+                if answer.table == nil { answer.table = table } else { answer.table?.rows += table.rows }
+            } else {
+                answer.objects += query.resource.objects(in: page)
             }
-            guard !self.allNamespaces else {
-                throw CommandError("a resource cannot be retrieved by name across all namespaces")
-            }
-            guard self.selection.isEmpty else {
-                throw CommandError("name cannot be provided when a selector is specified")
-            }
-            return reference.requests(namespace: namespace)
-        }
-    }
-
-    private var selection: [(name: String, value: String)] {
-        [("labelSelector", self.selector), ("fieldSelector", self.fieldSelector)].filter { !$0.1.isEmpty }
-    }
-
-    private static func shown(_ request: APIRequest, _ format: OutputFormat) -> APIRequest {
-        var request = request
-        if case .table = format { request.accept = ObjectTable.accepted }
-        return request
+        } while !token.isEmpty
+        return answer
     }
 
     /// Adds the resource and selectors to the message of a list request's BadRequest error.
-    private func worded(_ error: any Error, resource: ServedResource, request: APIRequest) -> any Error {
-        guard var refusal = error as? StatusError, request.verb == .list, refusal.reason == .badRequest else {
+    private func worded(_ error: any Error, _ query: ObjectSelection.Query) -> any Error {
+        guard let refusal = error as? StatusError, query.request.verb == .list, refusal.reason == .badRequest else {
             return error
         }
-        let what = "\"\(resource.group)/\(resource.version), Resource=\(resource.plural)\""
-        let selectors = "match label selector \"\(self.selector)\", field selector \"\(self.fieldSelector)\""
-        refusal.status.message =
-            self.selection.isEmpty
-            ? "Unable to list \(what): \(refusal.message)"
-            : "Unable to find \(what) that \(selectors): \(refusal.message)"
-        return refusal
-    }
-
-    private func print(
-        _ answers: [(ServedResource, JSONValue)],
-        isList: Bool,
-        printer: inout ObjectPrinter,
-        in session: Session
-    ) {
-        switch printer.format {
-        case .json, .yaml:
-            let objects = answers.flatMap { resource, answer in resource.objects(in: answer) }
-            session.terminal.write(printer.text(objects, isList: isList))
-        case .name:
-            for (resource, answer) in answers {
-                for object in resource.objects(in: answer) { self.printName(object, resource: resource, in: session) }
-            }
-        case .table:
-            let now = SystemWallClock().now()
-            var tables: [(ServedResource, ObjectTable)] = []
-            for (resource, answer) in answers {
-                let table = ObjectTable(answer, now: now)
-                if let last = tables.last, last.0 == resource {
-                    tables[tables.count - 1].1.rows += table.rows
-                } else if !table.rows.isEmpty {
-                    tables.append((resource, table))
-                }
-            }
-            for (index, (resource, table)) in tables.enumerated() {
-                if index > 0 { session.terminal.write("\n") }
-                // Each table has its own column widths.
-                var own = printer
-                session.terminal.write(own.text(table, of: resource))
-                own.showsHeaders = false
-                if tables.count == 1 { printer = own }
-            }
-            if tables.isEmpty, !self.watch { self.sayNothingFound(answers.map(\.0), session) }
-        }
-    }
-
-    private func printName(_ object: JSONValue, resource: ServedResource, in session: Session) {
-        session.terminal.write("\(resource.objectPrefix)/\(object["metadata"]?["name"]?.string ?? "")\n")
-    }
-
-    private func sayNothingFound(_ resources: [ServedResource], _ session: Session) {
-        guard !self.ignoreNotFound else { return }
-        let isInNamespace = !self.allNamespaces && resources.contains(where: \.isNamespaced)
-        let place = isInNamespace ? " in \(session.namespace) namespace." : ""
-        session.terminal.writeError("No resources found\(place)\n")
-    }
-
-    /// Prints each change; begins again from a fresh list when the server no longer has the history.
-    private func follow(
-        _ resource: ServedResource,
-        request: APIRequest,
-        from resourceVersion: String,
-        printer: inout ObjectPrinter,
-        in session: Session
-    ) async throws {
-        let scope = InformerScope(
-            resource.groupVersionResource,
-            namespace: request.namespace,
-            labelSelector: self.selector,
-            fieldSelector: request.name.map { "metadata.name=\($0)" } ?? self.fieldSelector
+        let what = "\"\(query.resource.resourceText)\""
+        let selectors =
+            "label selector \"\(self.selectors.selector)\", field selector \"\(self.selectors.fieldSelector)\""
+        return refusal.when(
+            query.request.query.isEmpty ? "Unable to list \(what)" : "Unable to find \(what) that match \(selectors)"
         )
-        let accept = Self.shown(request, printer.format).accept
-        let feed = ObjectFeed(eventsOf: scope, accept: accept, client: session.client) { $0 }
-        var columns: [ObjectTable.Column] = []
-        try await feed.wait(from: resourceVersion, clock: SystemWallClock()) { change in
+    }
+
+    /// Prints a table for each resource; returns false if all are empty.
+    private func printTables(_ answers: [Answer], order: ObjectOrder?, printer: ObjectPrinter, _ session: Session)
+        throws -> Bool
+    {
+        var tables: [(resource: ServedResource, table: ObjectTable)] = []
+        for answer in answers {
+            guard let table = answer.table, !table.rows.isEmpty else { continue }
+            if tables.last?.resource == answer.resource {
+                tables[tables.count - 1].table.rows += table.rows
+            } else {
+                tables.append((answer.resource, table))
+            }
+        }
+        let texts = try tables.map { resource, table in
+            // Each table has its own column widths.
+            var (printer, table) = (printer, table)
+            table.rows = try order?.sorted(table.rows, object: \.object) ?? table.rows
+            return printer.text(table, of: resource)
+        }
+        session.terminal.write(texts.joined(separator: self.noHeaders ? "" : "\n"))
+        return !tables.isEmpty
+    }
+
+    /// Prints an answer and each change after it; begins again when the server no longer has the history.
+    private func follow(
+        _ query: ObjectSelection.Query,
+        after answer: Answer,
+        printer: inout ObjectPrinter,
+        _ session: Session
+    ) async throws {
+        var known = Set((answer.objects + (answer.table?.rows.map(\.object) ?? [])).map { $0.text("metadata.uid") })
+        func show(_ table: ObjectTable?, or objects: [JSONValue], as type: String) throws {
+            if var table, !table.rows.isEmpty {
+                table.columns = answer.table?.columns ?? []
+                session.terminal.write(
+                    printer.text(table, of: query.resource, event: self.outputWatchEvents ? type : nil)
+                )
+            }
+            for object in objects where table == nil {
+                session.terminal.write(
+                    try printer.text(self.outputWatchEvents ? ["type": .string(type), "object": object] : object)
+                )
+            }
+        }
+        if !self.watchOnly { try show(answer.table, or: answer.objects, as: "ADDED") }
+        let scope = InformerScope(
+            query.resource.groupVersionResource,
+            namespace: query.request.namespace,
+            labelSelector: self.selectors.selector,
+            fieldSelector: query.request.name.map { "metadata.name=\($0)" } ?? self.selectors.fieldSelector
+        )
+        let feed = ObjectFeed(
+            eventsOf: scope,
+            accept: answer.table == nil ? nil : ObjectTable.accepted,
+            client: session.client
+        ) { $0 }
+        try await feed.wait(from: answer.version, clock: SystemWallClock()) { change in
             switch change {
             case .replace: break
             case .upsert(let object), .remove(let object):
-                switch printer.format {
-                case .json, .yaml: session.terminal.write(printer.text([object], isList: false))
-                case .name: self.printName(object, resource: resource, in: session)
-                case .table:
-                    var table = ObjectTable(object, now: SystemWallClock().now())
-                    if !table.columns.isEmpty { columns = table.columns }
-                    table.columns = columns
-                    session.terminal.write(printer.text(table, of: resource))
-                    printer.showsHeaders = false
-                }
+                let table = answer.table == nil ? nil : ObjectTable(object, now: SystemWallClock().now())
+                let uid = (table?.rows.first?.object ?? object).text("metadata.uid")
+                if change.present.isEmpty { known.remove(uid) }
+                try show(
+                    table,
+                    or: [object],
+                    as: change.present.isEmpty ? "DELETED" : known.insert(uid).inserted ? "ADDED" : "MODIFIED"
+                )
             }
             return false
         }

@@ -1,19 +1,19 @@
 internal import ArgumentParser
+internal import Documents
 
 /// `mctl label TYPE NAME KEY=VALUE KEY-`.
-struct LabelCommand: SessionCommand {
-    static let configuration = CommandConfiguration(
-        commandName: "label",
-        abstract: "Update the labels on a resource."
-    )
+struct LabelCommand: MetadataCommand {
+    static let configuration = CommandConfiguration(commandName: "label", abstract: "Update the labels on a resource.")
+    static let noun = "label"
 
-    @OptionGroup var global: GlobalOptions
+    @OptionGroup(title: "Connection") var global: GlobalOptions
+    @OptionGroup var changes: ChangeOptions
+    @OptionGroup var printing: PrintOptions
+    @OptionGroup var files: ManifestOptions
+    @OptionGroup var selectors: SelectorOptions
     @OptionGroup var change: MetadataChange
 
-    func run(_ session: Session) async throws {
-        try await self.change.run(session, field: "labels", noun: "label") { changes, before, after in
-            if before == after { return "not labeled" }
-            return changes.values.allSatisfy { $0 == nil } ? "unlabeled" : "labeled"
-        }
+    func action(before: JSONValue, after: JSONValue) -> String {
+        before == after ? "not labeled" : after.members("").count < before.members("").count ? "unlabeled" : "labeled"
     }
 }

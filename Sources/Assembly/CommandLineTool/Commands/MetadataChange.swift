@@ -3,60 +3,60 @@ internal import Documents
 internal import KubernetesAPI
 internal import KubernetesClient
 
-/// The arguments and logic shared by `label` and `annotate`.
+/// A command that changes a map in the metadata of objects: `label` or `annotate`.
+protocol MetadataCommand: ChangingCommand {
+    /// The name of an entry: `label`.
+    static var noun: String { get }
+    var files: ManifestOptions { get }
+    var selectors: SelectorOptions { get }
+    var change: MetadataChange { get }
+    /// Describes what happened to an object's map, for the output.
+    func action(before: JSONValue, after: JSONValue) -> String
+}
+
+extension MetadataCommand {
+    func run(_ session: Session) async throws {
+        let (options, path) = (self.change, "metadata.\(Self.noun)s")
+        let (names, words) = ObjectSelection.split(options.arguments)
+        let changes = options.list && words.isEmpty ? [:] : try MetadataChange.changes(words[...], noun: Self.noun)
+        var writer = try self.writer(session, manager: "kubectl-\(Self._commandName)", isLocal: options.local)
+        var patch: JSONValue = [:]
+        patch[at: path] = .object(JSONObject(changes.map { ($0.key, $0.value.map(JSONValue.string) ?? .null) }))
+        patch[at: "metadata.resourceVersion"] = options.resourceVersion.map(JSONValue.string)
+        try await ObjectSelection(
+            arguments: names,
+            files: self.files,
+            selectors: self.selectors,
+            isLocal: options.local
+        ).forEach(session) { object in
+            let before = object.json[at: path] ?? [:]
+            if !options.overwrite { try MetadataChange.check(changes, before.object ?? JSONObject(), noun: Self.noun) }
+            var result = try object.patched(patch, type: .merge)
+            guard !options.list else {
+                return session.terminal.write(
+                    lines: result.json.members(path).map { "\($0.key)=\($0.value.plainText)" }
+                )
+            }
+            for (key, value) in changes
+            where Self.noun == "label" && value == nil && before[key] == .none && !writer.sendsNothing {
+                session.terminal.write("label \"\(key)\" not found.\n")
+            }
+            result = try await writer.send(.patch(.merge), result, patch: patch)
+            try writer.report(result, self.action(before: before, after: result.json[at: path] ?? [:]))
+        }
+    }
+}
+
+/// The arguments of a `MetadataCommand`.
 struct MetadataChange: ParsableArguments {
-    @Argument(help: "TYPE NAME … or TYPE/NAME …, then KEY=VALUE, or KEY- to remove it.") var arguments: [String]
-    @Option(name: [.customShort("l"), .long], help: "Selector (label query).") var selector = ""
-    @Flag(name: .long, help: "Select all resources of the type in the namespace.") var all = false
-    @Flag(name: .long, help: "Allow values to be replaced.") var overwrite = false
+    @Argument(help: "TYPE NAME … or TYPE/NAME …, then KEY=VALUE, or KEY- to remove it.") var arguments: [String] = []
+    @Flag(help: "Allow values to be replaced.") var overwrite = false
+    @Flag(help: "Print the entries, and change nothing.") var list = false
+    @Option(help: "Change the object only if it still has this version.") var resourceVersion: String?
+    @Flag(help: "Change the objects of the files, without a server.") var local = false
 
     /// The new value of each key; nil to remove it.
     typealias Changes = [String: String?]
-
-    /// - Parameter word: describes what happened to the object, for the output.
-    func run(
-        _ session: Session,
-        field: String,
-        noun: String,
-        word: (Changes, _ before: JSONValue?, _ after: JSONValue?) -> String
-    ) async throws {
-        let names = Array(self.arguments.prefix { !Self.isChange($0) })
-        let changes = try Self.changes(self.arguments.dropFirst(names.count), noun: noun)
-        var failures: [any Error] = []
-        for reference in try ResourceReference.parse(names, in: try await session.discover()) {
-            for name in try await self.names(reference, session) {
-                do {
-                    let resource = reference.resource
-                    let namespace = resource.isNamespaced ? session.namespace : nil
-                    var request = APIRequest(.get, resource.groupVersionResource, namespace: namespace, name: name)
-                    let before = try await session.client.json(request)["metadata"]?[field]
-                    if !self.overwrite { try Self.check(changes, before?.object ?? JSONObject(), noun: noun) }
-                    request.verb = .patch(.merge)
-                    let values = JSONObject(changes.map { ($0.key, $0.value.map(JSONValue.string) ?? .null) })
-                    let patch: JSONValue = ["metadata": [field: .object(values)]]
-                    let after = try await session.send(patch, request)["metadata"]?[field]
-                    session.terminal.write("\(resource.objectPrefix)/\(name) \(word(changes, before, after))\n")
-                } catch {
-                    failures.append(error)
-                }
-            }
-        }
-        if !failures.isEmpty { throw CommandFailures(failures) }
-    }
-
-    private func names(_ reference: ResourceReference, _ session: Session) async throws -> [String] {
-        guard reference.names.isEmpty else { return reference.names }
-        guard self.all || !self.selector.isEmpty else {
-            throw CommandError("resource(s) were provided, but no name was specified")
-        }
-        return try await session.client.list(
-            reference.resource.groupVersionResource,
-            namespace: reference.resource.isNamespaced ? session.namespace : nil,
-            ListOptions(labelSelector: self.selector)
-        ).items.map(\.objectMeta.name)
-    }
-
-    private static func isChange(_ argument: String) -> Bool { argument.contains("=") || argument.hasSuffix("-") }
 
     static func changes(_ arguments: ArraySlice<String>, noun: String) throws(CommandError) -> Changes {
         guard !arguments.isEmpty else { throw CommandError("at least one \(noun) update is required") }
@@ -76,7 +76,7 @@ struct MetadataChange: ParsableArguments {
         return changes
     }
 
-    private static func check(_ changes: Changes, _ present: JSONObject, noun: String) throws(CommandError) {
+    static func check(_ changes: Changes, _ present: JSONObject, noun: String) throws(CommandError) {
         for (key, value) in changes.sorted(by: { $0.key < $1.key }) {
             guard let value, let old = present[key]?.string, old != value else { continue }
             let problem = "'\(key)' already has a value (\(old))"

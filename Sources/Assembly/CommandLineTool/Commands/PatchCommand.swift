@@ -1,81 +1,55 @@
+internal import APIRules
 internal import ArgumentParser
 internal import Documents
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Linux
-internal import NIOCore
 
 /// `mctl patch TYPE NAME --type merge -p PATCH`.
-struct PatchCommand: SessionCommand {
+struct PatchCommand: ChangingCommand {
     static let configuration = CommandConfiguration(commandName: "patch", abstract: "Update fields of a resource.")
 
-    private static let types: [String: PatchType] = ["json": .json, "merge": .merge, "strategic": .strategicMerge]
+    enum Kind: String, CaseIterable, ExpressibleByArgument {
+        case json, merge, strategic
 
-    @OptionGroup var global: GlobalOptions
+        var type: PatchType { self == .json ? .json : self == .merge ? .merge : .strategicMerge }
+    }
+
+    @OptionGroup(title: "Connection") var global: GlobalOptions
+    @OptionGroup var changes: ChangeOptions
+    @OptionGroup var printing: PrintOptions
     @OptionGroup var files: ManifestOptions
     @Argument(help: "TYPE NAME or TYPE/NAME") var targets: [String] = []
-    @Option(name: [.short, .long], help: "The patch to be applied to the resource, in JSON or YAML.") var patch = ""
-    @Option(name: .long, help: "A file with the patch.") var patchFile: String?
-    @Option(name: .long, help: "Patch type: json, merge or strategic.") var type = "strategic"
-    @Option(name: .long, help: "The subresource to patch, such as status.") var subresource: String?
-    @Option(name: [.short, .long], help: "Output format: yaml, json or name.") var output: String?
+    @Option(name: .shortAndLong, help: "The patch to be applied to the resource, in JSON or YAML.") var patch = ""
+    @Option(help: "A file with the patch.") var patchFile: String?
+    @Option(help: "Patch type: json, merge or strategic.") var type = "strategic"
+    @Option(help: "The subresource to patch, such as status.") var subresource: String?
+    @Flag(help: "Change the objects of the files, without a server.") var local = false
 
     func run(_ session: Session) async throws {
-        guard let type = Self.types[self.type.lowercased()] else {
+        guard let type = Kind(rawValue: self.type.lowercased())?.type else {
             throw CommandError("--type must be one of [json merge strategic], not \"\(self.type)\"")
         }
-        let format = try OutputFormat(self.output)
-        let patch = try self.bytes()
-        var failures: [any Error] = []
-        for (resource, get) in try await self.requests(session, &failures) {
+        var writer = try self.writer(session, manager: "kubectl-patch", isLocal: self.local)
+        let patch = try self.content()
+        try await ObjectSelection(arguments: self.targets, files: self.files, isLocal: self.local).forEach(session) {
+            object in
             do {
-                let before = try await session.client.json(get)
-                var request = get
-                request.verb = .patch(type)
-                request.subresource = self.subresource
-                request.query = [("fieldManager", "kubectl-patch")]
-                request.body = ByteBuffer(bytes: patch)
-                let after = try await session.client.json(request)
-                let name = "\(resource.objectPrefix)/\(get.name ?? "")"
-                switch format {
-                case .table: session.terminal.write("\(name) patched\(before == after ? " (no change)" : "")\n")
-                case .name: session.terminal.write("\(name)\n")
-                case .json, .yaml:
-                    session.terminal.write(ObjectPrinter(format: format).text([after], isList: false))
-                }
+                let result =
+                    writer.sendsNothing
+                    ? try object.patched(patch, type: type)
+                    : try await writer.send(.patch(type), object, patch: patch, subresource: self.subresource)
+                try writer.report(result, result.json == object.json ? "patched (no change)" : "patched")
             } catch let error as StatusError where error.code == 415 {
-                let kind = resource.kindText
-                failures.append(CommandError("\(type.rawValue) is not supported by \(kind): \(error.message)"))
-            } catch {
-                failures.append(error)
+                throw CommandError("\(type.rawValue) is not supported by \(object.resource.kindText): \(error.message)")
             }
-        }
-        if !failures.isEmpty { throw CommandFailures(failures) }
-    }
-
-    private func requests(
-        _ session: Session,
-        _ failures: inout [any Error]
-    ) async throws -> [(ServedResource, APIRequest)] {
-        let served = try await session.discover()
-        if !self.files.isEmpty {
-            return try self.files.requests(
-                session,
-                served: served,
-                namespace: self.global.namespace,
-                failures: &failures
-            )
-        }
-        return try ResourceReference.parse(self.targets, in: served).flatMap { reference in
-            guard !reference.names.isEmpty else {
-                throw CommandError("resource(s) were provided, but no name was specified")
-            }
-            return reference.requests(namespace: reference.resource.isNamespaced ? session.namespace : nil)
         }
     }
 
-    /// The patch as JSON.
-    private func bytes() throws -> [UInt8] {
+    private func content() throws -> JSONValue {
+        guard self.patch.isEmpty || self.patchFile == nil else {
+            throw CommandError("cannot specify --patch and --patch-file together")
+        }
         var bytes = Array(self.patch.utf8)
         if let path = self.patchFile {
             guard let content = try? Files.read(path) else {
@@ -86,12 +60,27 @@ struct PatchCommand: SessionCommand {
         guard !bytes.isEmpty else {
             throw CommandError("must specify --patch or --patch-file containing the contents of the patch")
         }
-        // The server says what is wrong with JSON.
-        if bytes.first(where: { $0 > 0x20 }) == UInt8(ascii: "{") { return bytes }
         do {
-            return try YAMLReader.value(bytes).encoded
+            return try (try? JSONParser.parse(bytes)) ?? YAMLReader.value(bytes)
         } catch {
             throw CommandError("unable to parse \"\(String(decoding: bytes, as: UTF8.self))\": \(error)")
         }
+    }
+}
+
+extension Manifest {
+    /// Applies a patch without a server.
+    func patched(_ patch: JSONValue, type: PatchType) throws -> Manifest {
+        var result = self
+        switch (type, self.resource.schema) {
+        case (.json, _): result.json = try Patch.json(patch, to: self.json)
+        case (.merge, _): result.json = Patch.merge(patch, into: self.json)
+        case (_, let schema?): result.json = try Patch.strategic(patch, into: self.json, schema: schema)
+        case (_, nil):
+            throw CommandError(
+                "strategic merge patch is not supported for \(self.resource.kindText) locally, try --type merge"
+            )
+        }
+        return result
     }
 }

@@ -10,7 +10,7 @@ struct PortForwardCommand: SessionCommand {
         abstract: "Forward one or more local ports to a pod."
     )
 
-    @OptionGroup var global: GlobalOptions
+    @OptionGroup(title: "Connection") var global: GlobalOptions
     @OptionGroup var wait: PodWaitOptions
     @Argument(help: "POD or TYPE/NAME, and [LOCAL:]REMOTE ports") var arguments: [String] = []
     @Option(name: .long, help: "Addresses to listen on, separated by commas: IP addresses or localhost.")

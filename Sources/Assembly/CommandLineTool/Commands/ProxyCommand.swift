@@ -14,7 +14,7 @@ struct ProxyCommand: SessionCommand {
 
     private static let defaultPort = 8001
 
-    @OptionGroup var global: GlobalOptions
+    @OptionGroup(title: "Connection") var global: GlobalOptions
     @Option(name: [.short, .long], help: "The port to listen on; 0: any that is free.") var port = defaultPort
     @Option(name: .long, help: "The IP address to listen on.") var address = "127.0.0.1"
     @Option(name: [.short, .long], help: "A unix socket to listen on instead.") var unixSocket = ""
@@ -46,7 +46,7 @@ struct ProxyCommand: SessionCommand {
             )
         }
         let handler = try ProxyHandler(
-            session.configuration,
+            session.profile.connect().configuration,
             filter: self.disableFilter ? nil : try self.filter,
             prefix: Self.closed(self.apiPrefix),
             appendsServerPath: self.appendServerPath,

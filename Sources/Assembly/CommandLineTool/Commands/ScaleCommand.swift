@@ -1,55 +1,59 @@
 internal import ArgumentParser
+internal import Core
 internal import Documents
 internal import KubernetesClient
 
 /// `mctl scale --replicas=3 deployment/web`.
-struct ScaleCommand: SessionCommand {
+struct ScaleCommand: ChangingCommand {
     static let configuration = CommandConfiguration(
         commandName: "scale",
         abstract: "Set a new size for a deployment, replica set, or stateful set."
     )
 
-    @OptionGroup var global: GlobalOptions
-    @Argument(help: "TYPE NAME or TYPE/NAME") var targets: [String]
-    @Option(name: .long, help: "The new desired number of replicas.") var replicas: Int32
-    @Option(name: .long, help: "Scale only if the current size matches.") var currentReplicas: Int32?
+    @OptionGroup(title: "Connection") var global: GlobalOptions
+    @OptionGroup var changes: ChangeOptions
+    @OptionGroup var printing: PrintOptions
+    @OptionGroup var files: ManifestOptions
+    @OptionGroup var selectors: SelectorOptions
+    @Argument(help: "TYPE NAME or TYPE/NAME") var targets: [String] = []
+    @Option(help: "The new desired number of replicas.") var replicas: Int32
+    @Option(help: "Scale only if the current size matches.") var currentReplicas: Int32?
+    @Option(help: "Time to wait until that many replicas exist; 0s not to wait.") var timeout = DurationArgument(
+        seconds: 0
+    )
 
     func run(_ session: Session) async throws {
         guard self.replicas >= 0 else {
             throw CommandError("The --replicas=COUNT flag is required, and COUNT must be greater than or equal to 0")
         }
-        var failures: [any Error] = []
-        for reference in try ResourceReference.parse(self.targets, in: try await session.discover()) {
-            guard !reference.names.isEmpty else {
-                throw CommandError("resource(s) were provided, but no name was specified")
-            }
-            for name in reference.names {
-                do {
-                    try await self.scale(reference.resource, name: name, in: session)
-                } catch {
-                    failures.append(error)
+        var writer = try self.writer(session, manager: "kubectl")
+        let count = try await ObjectSelection(arguments: self.targets, files: self.files, selectors: self.selectors)
+            .forEach(session) { object in
+                var request = object.request(.get)
+                request.subresource = "scale"
+                var patch: JSONValue = ["spec": ["replicas": .integer(Int64(self.replicas))]]
+                if let expected = self.currentReplicas, expected >= 0 {
+                    let scale = try await session.client.json(request)
+                    let current = scale[at: "spec.replicas"]?.integer ?? 0
+                    guard current == expected else {
+                        throw CommandError("Expected replicas to be \(expected), was \(current)")
+                    }
+                    // The resource version makes sure that the scale which was checked is the one that is changed.
+                    patch[at: "metadata.resourceVersion"] = scale[at: "metadata.resourceVersion"]
                 }
+                _ = try await writer.send(.patch(.merge), object, patch: patch, subresource: "scale")
+                if let limit = self.timeout.limit, writer.dryRun == .off {
+                    let end: Void? = try await session.waiting(for: "\(object.title) to scale", limit: limit) {
+                        [request, replicas] in
+                        // The subresource cannot be watched.
+                        while try await session.client.json(request)[at: "status.replicas"]?.integer ?? 0 != replicas {
+                            try await SystemWallClock().sleep(for: .milliseconds(250))
+                        }
+                    }
+                    guard end != nil else { throw CommandError.timedOut(on: object) }
+                }
+                try writer.report(object, "scaled")
             }
-        }
-        if !failures.isEmpty { throw CommandFailures(failures) }
-    }
-
-    private func scale(_ resource: ServedResource, name: String, in session: Session) async throws {
-        let namespace = resource.isNamespaced ? session.namespace : nil
-        func request(_ verb: APIVerb) -> APIRequest {
-            APIRequest(verb, resource.groupVersionResource, namespace: namespace, name: name, subresource: "scale")
-        }
-        var patch: JSONObject = ["spec": ["replicas": .integer(Int64(self.replicas))]]
-        if let expected = self.currentReplicas {
-            let scale = try await session.client.json(request(.get))
-            let current = scale["spec"]?["replicas"]?.integer ?? 0
-            guard current == expected else {
-                throw CommandError("Expected replicas to be \(expected), was \(current)")
-            }
-            // The resource version makes sure that the scale which was checked is the one that is changed.
-            patch["metadata"] = ["resourceVersion": scale["metadata"]?["resourceVersion"] ?? .null]
-        }
-        _ = try await session.send(.object(patch), request(.patch(.merge)))
-        session.terminal.write("\(resource.objectPrefix)/\(name) scaled\n")
+        guard count > 0 else { throw CommandError("no objects passed to scale") }
     }
 }

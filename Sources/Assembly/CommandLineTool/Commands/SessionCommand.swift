@@ -1,27 +1,15 @@
 internal import ArgumentParser
-internal import KubernetesClient
 
-/// A command that talks to a server: `run` connects, and words what goes wrong as kubectl does.
+/// A command that may talk to a server.
 protocol SessionCommand: AsyncParsableCommand {
     var global: GlobalOptions { get }
+    /// The flags that describe the connection; by default all global ones.
+    var connection: GlobalOptions { get }
     func run(_ session: Session) async throws
 }
 
 extension SessionCommand {
-    func run() async throws {
-        let terminal = StandardTerminal()
-        do {
-            let session = try Session(self.global, terminal: terminal)
-            do {
-                try await self.run(session)
-            } catch {
-                await session.client.shutdown()
-                throw error
-            }
-            await session.client.shutdown()
-        } catch {
-            terminal.writeError(CommandError.describe(error) + "\n")
-            throw ExitCode((error as? CommandError)?.exitCode ?? 1)
-        }
-    }
+    var connection: GlobalOptions { self.global }
+
+    func run() async throws { try await Session.with(self.connection) { try await self.run($0) } }
 }

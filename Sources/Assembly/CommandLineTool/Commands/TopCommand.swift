@@ -1,4 +1,5 @@
 internal import ArgumentParser
+internal import Core
 internal import KubernetesAPI
 internal import KubernetesClient
 
@@ -17,6 +18,20 @@ struct TopOptions: ParsableArguments {
     @Option(name: [.customShort("l"), .long], help: "Selector (label query).") var selector = ""
     @Option(name: .long, help: "Sort by cpu or memory.") var sortBy = ""
     @Flag(name: .long, help: "Don't print headers.") var noHeaders = false
+    @Flag(name: .shortAndLong, help: "Keep the table up to date.") var watch = false
+
+    /// Prints a table, and with `--watch` again whenever it changes. A terminal shows only the newest.
+    func show(in session: Session, _ table: () async throws -> String) async throws {
+        var shown: String?
+        while true {
+            let text = try await table()
+            let start = self.watch && TerminalStyle.output.isLive ? TerminalStyle.eraseScreen : shown == nil ? "" : "\n"
+            if text != shown { session.terminal.write(start + text) }
+            guard self.watch else { return }
+            shown = text
+            try await SystemWallClock().sleep(for: .seconds(2))
+        }
+    }
 
     /// The sort order; nil: by name.
     var order: UsageOrder? { UsageOrder(rawValue: self.sortBy) }

@@ -11,12 +11,16 @@ struct TopNodeCommand: SessionCommand {
         aliases: ["nodes", "no"]
     )
 
-    @OptionGroup var global: GlobalOptions
+    @OptionGroup(title: "Connection") var global: GlobalOptions
     @OptionGroup var options: TopOptions
     @Flag(name: .long, help: "Measure usage against node capacity instead of allocatable.") var showCapacity = false
 
     func run(_ session: Session) async throws {
         try self.options.check("node")
+        try await self.options.show(in: session) { try await self.table(session).text }
+    }
+
+    private func table(_ session: Session) async throws -> UsageTable {
         let metrics = try await session.metrics {
             try await self.fetch(MetricsV1beta1.NodeMetrics.self, session.client)
         }
@@ -35,7 +39,7 @@ struct TopNodeCommand: SessionCommand {
         for node in nodes where !known.contains(node.metadata.name) {
             table.add([node.metadata.name] + Array(repeating: "<unknown>", count: 4))
         }
-        session.terminal.write(table.text)
+        return table
     }
 
     /// Reads the objects of a kind that are asked for.

@@ -13,7 +13,7 @@ struct TopPodCommand: SessionCommand {
     /// The time a pod may lack metrics before that is reported as an error.
     private static let delay = Duration.seconds(120)
 
-    @OptionGroup var global: GlobalOptions
+    @OptionGroup(title: "Connection") var global: GlobalOptions
     @OptionGroup var options: TopOptions
     @Option(name: .long, help: "Selector (field query).") var fieldSelector = ""
     @Flag(name: [.customShort("A"), .long], help: "List across all namespaces.") var allNamespaces = false
@@ -26,9 +26,12 @@ struct TopPodCommand: SessionCommand {
 
     func run(_ session: Session) async throws {
         try self.options.check("pod", fieldSelector: self.fieldSelector)
-        let pods = try await session.metrics { try await self.metrics(session) }
-        guard !pods.isEmpty else { return try await self.sayNothingFound(session) }
-        session.terminal.write(self.table(pods).text)
+        try await self.options.show(in: session) {
+            let pods = try await session.metrics { try await self.metrics(session) }
+            guard pods.isEmpty, !self.options.watch else { return self.table(pods).text }
+            try await self.sayNothingFound(session)
+            return ""
+        }
     }
 
     private func metrics(_ session: Session) async throws -> [MetricsV1beta1.PodMetrics] {

@@ -1,3 +1,4 @@
+internal import Core
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import NIOCore
@@ -5,16 +6,23 @@ internal import Wire
 
 /// Attaches to a container that is only about to run.
 struct DebugAttachment {
-    var options: DebugOptions
+    var stdin: Bool
+    var tty: Bool
+    var quiet: Bool
+    /// The time that the container has to start; nil for no limit.
+    var timeout: Duration?
 
     func run(_ pod: CoreV1.Pod, container name: String, _ session: Session) async throws {
-        let (pod, status) = try await self.wait(for: name, in: pod, session)
+        let started = try await session.waiting(for: "container \(name) to start", limit: self.timeout) {
+            try await self.wait(for: name, in: pod, session)
+        }
+        guard let (pod, status) = started else { throw CommandError("timed out waiting for the condition") }
         if status.state.terminated == nil {
             let attachment = PodAttachment(
                 pod: pod,
-                stdin: self.options.stdin,
-                tty: self.options.tty,
-                quiet: self.options.quiet
+                stdin: self.stdin,
+                tty: self.tty,
+                quiet: self.quiet
             )
             do {
                 return try await attachment.run(container: name, session)
@@ -30,8 +38,7 @@ struct DebugAttachment {
         }
         var request = PodExecution.request("log", pod, container: name)
         request.query.append(("follow", "true"))
-        let log = try await session.client.stream(request)
-        while let chunk = try await log.next() { session.terminal.write(Array(buffer: chunk)) }
+        try await session.printBody(of: request)
     }
 
     /// Waits until the container runs, or has run.
@@ -66,7 +73,7 @@ struct DebugAttachment {
             status.state.running != nil || status.state.terminated != nil || status.lastState.terminated != nil
         if isBegun { return status }
         let message = status.state.waiting?.message ?? ""
-        if !message.isEmpty, message != shown, !self.options.quiet {
+        if !message.isEmpty, message != shown, !self.quiet {
             session.terminal.writeError("Warning: container \(name): \(message)\n")
             shown = message
         }

@@ -18,6 +18,9 @@ struct AccessDescription {
         }
     }
 
+    /// The columns of `rows`.
+    static let titles = ["Resources", "Non-Resource URLs", "Resource Names", "Verbs"]
+
     /// Nil for objects of other kinds.
     static func text(of object: Message) -> String? {
         switch object.schema {
@@ -42,7 +45,7 @@ struct AccessDescription {
     private static func role(_ object: Message, _ rules: [RBACV1.PolicyRule]) -> String {
         var out = Self.head(object)
         out.line(0, "PolicyRule:")
-        out.rows(["Resources", "Non-Resource URLs", "Resource Names", "Verbs"], Self.rows(rules))
+        out.rows(Self.titles, Self.rows(rules))
         return out.formatted
     }
 
@@ -67,7 +70,7 @@ struct AccessDescription {
     }
 
     /// One row for each resource or object with all its verbs, and for each path of a rule; sorted by the verbs first.
-    private static func rows(_ rules: [RBACV1.PolicyRule]) -> [[String]] {
+    static func rows(_ rules: [RBACV1.PolicyRule]) -> [[String]] {
         var verbs: [Place: [String]] = [:]
         var grants: [(place: Place, verbs: [String])] = []
         for rule in rules {

@@ -28,7 +28,7 @@ struct Description {
     /// Annotations, without what `apply` keeps for itself. Long ones and those of several lines begin below their key.
     mutating func annotations(_ annotations: [String: String], level: Int = 0) {
         var values: [String] = []
-        for (key, value) in annotations.sorted(by: { $0.key < $1.key }) where key != ApplyCommand.annotation {
+        for (key, value) in annotations.sorted(by: { $0.key < $1.key }) where key != Manifest.lastAppliedKey {
             let text = value.hasSuffix("\n") ? String(value.dropLast()) : value
             guard key.utf8.count + text.utf8.count + 2 > Self.annotationMax || text.contains("\n") else {
                 values.append("\(key): \(text)")

@@ -1,17 +1,45 @@
 internal import Documents
 internal import KubernetesAPI
+internal import KubernetesClient
+internal import Wire
 
-/// One object of a manifest file.
+/// An object of any kind, from a manifest file or from the server.
 struct Manifest: Sendable {
     var resource: ServedResource
-    /// The object as it was written.
     var json: JSONValue
-    /// The file that the object came from.
-    var source: String
+    /// The file that the object came from; empty if there is none.
+    var source = ""
 
-    var name: String { self.json["metadata"]?["name"]?.string ?? "" }
-    var namespace: String? { self.json["metadata"]?["namespace"]?.string.flatMap { $0.isEmpty ? nil : $0 } }
+    var name: String { self.json.text("metadata.name") }
+    var namespace: String? { self.resource.isNamespaced ? self.json.text("metadata.namespace").nonEmpty : nil }
+    var uid: String { self.json.text("metadata.uid") }
+    var ownerUIDs: [String] { self.json.list("metadata.ownerReferences").map { $0.text("uid") } }
+    var key: ObjectKey { ObjectKey(namespace: self.namespace ?? "", name: self.name) }
+    /// "deployment.apps/web".
+    var title: String { "\(self.resource.objectPrefix)/\(self.name)" }
 
+    /// The request about this object.
+    func request(_ verb: APIVerb) -> APIRequest {
+        APIRequest(
+            verb,
+            self.resource.groupVersionResource,
+            namespace: self.namespace,
+            name: verb == .create ? nil : self.name
+        )
+    }
+
+    /// The object as its kind's type encodes it: the fields in their order, and without the empty ones that it omits.
+    func typed() throws -> Manifest {
+        guard let schema = self.resource.schema else { return self }
+        return Manifest(
+            resource: self.resource,
+            json: try JSONParser.parse(MessageJSONEncoder.encode(Message(schema, json: self.json.encoded))),
+            source: self.source
+        )
+    }
+}
+
+extension Manifest {
     /// - Throws: `CommandError` unless the value is an object of a kind that the server serves.
     init(_ json: JSONValue, source: String, _ served: ServedResources) throws(CommandError) {
         guard let kind = json["kind"]?.string, !kind.isEmpty else {
@@ -26,22 +54,33 @@ struct Manifest: Sendable {
                     + "\"\(kind)\" in version \"\(apiVersion)\"\nensure CRDs are installed first"
             )
         }
+        // A namespace that YAML reads as a number must not be taken for a missing one.
+        for (field, type) in [
+            ("name", "string"), ("namespace", "string"), ("labels", "object"), ("annotations", "object"),
+        ] {
+            guard let found = json["metadata"]?[field]?.kindName, found != type, found != "null" else { continue }
+            throw CommandError(
+                "unable to decode \"\(source)\": metadata.\(field) has the type \(found) instead of \(type)"
+            )
+        }
         self.resource = resource
         self.json = json
         self.source = source
     }
 
-    /// The namespace to write to: the object's own, else the session's; nil for kinds without one.
+    /// Returns the object with the namespace to write it to: its own, or else the session's.
     ///
-    /// - Throws: `CommandError` when the flag and the object name different ones.
-    func targetNamespace(_ session: Session, flag: String?) throws(CommandError) -> String? {
-        guard self.resource.isNamespaced else { return nil }
-        if let own = self.namespace, let flag, own != flag {
+    /// - Throws: `CommandError` when `--namespace` and the object name different ones.
+    func placed(in session: Session) throws -> Manifest {
+        if let own = self.namespace, let flag = session.chosenNamespace, own != flag {
             throw CommandError(
                 "the namespace from the provided object \"\(own)\" does not match the namespace \"\(flag)\". "
                     + "You must pass '--namespace=\(own)' to perform this operation."
             )
         }
-        return self.namespace ?? session.namespace
+        var result = self
+        result.json[at: "metadata.namespace"] =
+            self.resource.isNamespaced ? .some(.string(self.namespace ?? session.namespace)) : .none
+        return result
     }
 }

@@ -1,56 +1,83 @@
 internal import ArgumentParser
 internal import Documents
+internal import KubernetesAPI
 internal import KubernetesClient
 internal import Linux
 
-/// `-f FILE`, `-R`: where manifests come from.
+/// `-f FILE`, `-R`, `-k`: where manifests come from.
 struct ManifestOptions: ParsableArguments {
-    @Option(name: [.customShort("f"), .customLong("filename")], help: "Files or directories with manifests; -: stdin.")
+    @Option(
+        name: [.customShort("f"), .customLong("filename")],
+        help: "A file, directory or URL with manifests; -: stdin."
+    )
     var filenames: [String] = []
 
     @Flag(name: [.customShort("R"), .long], help: "Process the directory recursively.")
     var recursive = false
 
-    var isEmpty: Bool { self.filenames.isEmpty }
+    @Option(name: .shortAndLong, help: "A directory to build with the installed kustomize.")
+    var kustomize: String?
 
-    /// Reads the objects of all files, in order. Invalid documents are reported together in one error.
+    var isEmpty: Bool { self.filenames.isEmpty && self.kustomize == nil }
+
+    /// Reads the objects of all files, in order. The errors of invalid documents are appended to `failures`.
     ///
-    /// - Parameter validates: if true, a document that is not an object ends the reading of its file.
+    /// - Parameters:
+    ///   - isLocal: if true, the server is not asked for its kinds, and the objects get no namespace.
+    ///   - validates: if true, a document that is not an object ends the reading of its file.
+    ///   - selector: the label selector that the objects must match.
     /// - Throws: `CommandError` if a file does not exist.
     func read(
-        _ served: ServedResources,
-        validates: Bool = false
-    ) throws -> (manifests: [Manifest], failures: [any Error]) {
-        var manifests: [Manifest] = []
-        var problems: [CommandError] = []
-        for path in try self.filenames.flatMap({ try self.sources(of: $0) }) {
-            let isStandardInput = path == "-"
-            let bytes = try? isStandardInput ? StandardStream.readInput() : Files.read(path, upTo: .max)
-            guard let bytes else { throw CommandError("the path \"\(path)\" cannot be read") }
-            let source = isStandardInput ? "STDIN" : path
+        _ session: Session,
+        isLocal: Bool = false,
+        validates: Bool = false,
+        selector: String = "",
+        failures: inout [any Error]
+    ) async throws -> [Manifest] {
+        let (contents, selector) = (try await self.contents(), try LabelSelector(selector))
+        let served = isLocal ? .builtIn : try await session.discover()
+        var (manifests, problems) = ([Manifest](), [any Error]())
+        for (source, bytes) in contents {
             let found = Self.manifests(ManifestText(bytes), source: source, served, validates: validates)
-            manifests += found.manifests
             problems += found.problems.map { CommandError($0) }
+            for manifest in found.manifests where selector.matches(manifest.json.labels()) {
+                await problems.collect { manifests.append(isLocal ? manifest : try manifest.placed(in: session)) }
+            }
         }
-        return (manifests, problems.isEmpty ? [] : [CommandFailures(problems)])
+        if !problems.isEmpty { failures.append(CommandFailures(problems)) }
+        return manifests
     }
 
-    /// The API requests for the objects of all files, in order. Errors for the others are appended to `failures`.
-    ///
-    /// - Parameter namespace: what `--namespace` says, if it is given.
-    func requests(
-        _ session: Session,
-        served: ServedResources,
-        namespace: String?,
-        failures: inout [any Error]
-    ) throws -> [(ServedResource, APIRequest)] {
-        let (manifests, broken) = try self.read(served)
-        failures += broken
-        if manifests.contains(where: \.name.isEmpty) { failures.append(CommandError("resource name may not be empty")) }
-        return try manifests.filter { !$0.name.isEmpty }.flatMap { manifest in
-            let reference = ResourceReference(resource: manifest.resource, names: [manifest.name])
-            return reference.requests(namespace: try manifest.targetNamespace(session, flag: namespace))
+    /// Returns the content of the only file, for `--raw`.
+    func rawBody(_ changes: ChangeOptions) async throws -> [UInt8] {
+        guard changes.dryRun == .off else { throw CommandError("--raw cannot be used with --dry-run") }
+        let contents = try await self.contents()
+        guard contents.count == 1 else { throw CommandError("--raw can only use a single local file or stdin") }
+        return contents[0].bytes
+    }
+
+    private func contents() async throws -> [(source: String, bytes: [UInt8])] {
+        guard !self.isEmpty else { throw CommandError("must specify one of -f and -k") }
+        if let directory = self.kustomize {
+            guard self.filenames.isEmpty else { throw CommandError("only one of -f or -k can be specified") }
+            return [(directory, try KustomizeCommand.build(directory))]
         }
+        var contents: [(source: String, bytes: [UInt8])] = []
+        for name in self.filenames.flatMap({
+            $0.split(separator: ",", omittingEmptySubsequences: false).map(String.init)
+        }) {
+            if name == "-" {
+                contents.append(("STDIN", try StandardStream.readInput()))
+            } else if name.contains("://"), let url = HTTPURL(name) {
+                contents.append((name, try await ManifestDownload.fetch(url, named: name)))
+            } else {
+                contents += try self.sources(of: name).map { ($0, try Files.read($0, upTo: .max)) }
+            }
+        }
+        guard !contents.isEmpty else {
+            throw CommandError("\(self.filenames.joined(separator: ", ")) has no .json, .yaml or .yml file")
+        }
+        return contents
     }
 
     /// The objects of a file's documents, those of lists one by one.
@@ -96,7 +123,6 @@ struct ManifestOptions: ParsableArguments {
     }
 
     private func sources(of path: String) throws -> [String] {
-        guard path != "-" else { return [path] }
         guard Files.exists(path) else { throw CommandError("the path \"\(path)\" does not exist") }
         // With the slash, a link to a directory is followed.
         guard Files.kind(of: path + "/") == .directory else { return [path] }

@@ -30,7 +30,7 @@ struct ManifestText: Sendable {
     private mutating func read(yaml bytes: [UInt8]) {
         for document in Self.parts(bytes) {
             do {
-                self.append(try YAMLReader.documents(Array(document)).first ?? .null)
+                for value in try YAMLReader.documents(Array(document)) { self.append(value) }
             } catch {
                 self.failure = "error converting YAML to JSON: \(error)"
                 return

@@ -11,6 +11,9 @@ enum LogLine {
     /// Formats a warning as a log line.
     static func warning(_ text: String) -> String { Self.head("W") + text + "\n" }
 
+    /// Formats a line of `-v`.
+    static func info(_ text: String) -> String { Self.head("I") + text + "\n" }
+
     private static func head(_ letter: String) -> String {
         var time = timespec()
         clock_gettime(CLOCK_REALTIME, &time)

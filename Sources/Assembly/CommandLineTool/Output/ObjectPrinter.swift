@@ -1,3 +1,4 @@
+internal import APIRules
 internal import Documents
 
 /// Prints objects as `kubectl get` does.
@@ -7,7 +8,10 @@ struct ObjectPrinter {
     var showsKind = false
     var showsNamespace = false
     var showsLabels = false
+    var labelColumns: [String] = []
     var showsManagedFields = false
+    /// True after the first text, behind which headers are left out, and YAML documents are separated.
+    private var hasPrinted = false
     /// The columns' widths so far, so that rows added by a watch are never narrower.
     private var widths: [Int] = []
 
@@ -16,65 +20,91 @@ struct ObjectPrinter {
     }
 
     /// The table of objects of one resource.
-    mutating func text(_ table: ObjectTable, of resource: ServedResource) -> String {
-        let isWide = self.format == .table(isWide: true)
+    /// - Parameter event: the type of a watch's event, for a column of its own.
+    mutating func text(_ table: ObjectTable, of resource: ServedResource, event: String? = nil) -> String {
+        let isWide = if case .table(true) = self.format { true } else { false }
         let shown = table.columns.indices.filter { isWide || !table.columns[$0].isWide }
         let showsNamespace = self.showsNamespace && resource.isNamespaced
         let named = table.columns.firstIndex(where: \.isName)
-        var lines: [[String]] = []
-        if self.showsHeaders {
-            let titles = shown.map { table.columns[$0].name.uppercased() }
-            lines.append((showsNamespace ? ["NAMESPACE"] : []) + titles + (self.showsLabels ? ["LABELS"] : []))
-        }
-        for row in table.rows {
+        var titles = (event == nil ? [] : ["Event"]) + (showsNamespace ? ["Namespace"] : [])
+        titles += shown.map { table.columns[$0].name } + self.labelColumns.map { $0.parts("/").last ?? "" }
+        if self.showsLabels { titles.append("Labels") }
+        let lines = table.rows.map { row in
+            let metadata = row.object["metadata"]
             var cells = shown.map { column -> String in
                 // Servers may send fewer cells than columns.
                 let text = row.cells.indices.contains(column) ? Self.text(row.cells[column]) : ""
                 return self.showsKind && column == named ? "\(resource.objectPrefix)/\(text)" : text
             }
-            if showsNamespace { cells.insert(row.metadata["namespace"]?.string ?? "", at: 0) }
-            if self.showsLabels { cells.append(Self.labels(row.metadata["labels"]?.object)) }
-            lines.append(cells)
+            if showsNamespace { cells.insert(metadata?["namespace"]?.string ?? "", at: 0) }
+            if let event { cells.insert(event + String(repeating: " ", count: max(0, 8 - event.count)), at: 0) }
+            cells += self.labelColumns.map { metadata?["labels"]?[$0]?.string ?? "" }
+            if self.showsLabels { cells.append(Self.labels(metadata?["labels"]?.object)) }
+            return cells
         }
-        let text = lines.map { $0.joined(separator: "\t") + "\n" }.joined()
+        return self.aligned(lines, titles: titles.map { $0.uppercased() })
+    }
+
+    /// Formats objects as a `List`.
+    mutating func text(list objects: [JSONValue], metadata: JSONValue = ["resourceVersion": ""]) throws -> String {
+        try self.text(["apiVersion": "v1", "items": .array(objects), "kind": "List", "metadata": metadata])
+    }
+
+    /// Formats an object or a list in any format but the server's table, for which it gives names.
+    /// - Parameter keepsOrder: false to sort the keys of JSON.
+    mutating func text(_ document: JSONValue, keepsOrder: Bool = false) throws -> String {
+        defer { self.hasPrinted = true }
+        let objects = Self.items(document) ?? [document]
+        switch self.format {
+        case .json: return Self.indented(self.cleaned(keepsOrder ? document : document.sorted)) + "\n"
+        case .yaml: return (self.hasPrinted ? "---\n" : "") + YAMLWriter.text(self.cleaned(document).sorted)
+        case .jsonPath(let template, let asJSON): return try template.text(for: document.sorted, asJSON: asJSON)
+        case .goTemplate(let template): return try template.text(for: document)
+        case .columns(let columns):
+            let lines = objects.map { object in
+                columns.map { column in
+                    let values = column.path.values(in: object) ?? []
+                    return values.isEmpty ? "<none>" : values.map(\.plainText).joined(separator: ",")
+                }
+            }
+            return self.aligned(lines, titles: columns.map(\.title))
+        case .table, .name:
+            return objects.map { object in
+                let type = [object.text("kind").lowercased()] + object.text("apiVersion").parts("/").dropLast()
+                return "\(type.joined(separator: "."))/\(object.text("metadata.name"))\n"
+            }.joined()
+        }
+    }
+
+    private mutating func aligned(_ lines: [[String]], titles: [String]) -> String {
+        defer { self.hasPrinted = true }
+        let all = (self.showsHeaders && !self.hasPrinted ? [titles] : []) + lines
+        let text = TerminalStyle.harmless(all.map { $0.joined(separator: "\t") + "\n" }.joined())
         return TabWriter.table.format(text, remembering: &self.widths)
     }
 
-    /// Formats one object, or several as a list, as JSON or YAML. Returns "" for the other formats.
-    func text(_ objects: [JSONValue], isList: Bool) -> String {
-        let document = isList ? Self.list(objects.map(self.cleaned)) : objects.first.map(self.cleaned) ?? .null
-        switch self.format {
-        case .json: return Self.indented(document) + "\n"
-        case .yaml: return YAMLWriter.text(document)
-        case .table, .name: return ""
-        }
+    private static func items(_ document: JSONValue) -> [JSONValue]? {
+        document.text("kind").hasSuffix("List") ? document["items"]?.array : nil
     }
 
-    /// The object as kubectl shows it: keys in order, managed fields left out.
-    private func cleaned(_ object: JSONValue) -> JSONValue {
-        guard !self.showsManagedFields, var root = object.object, var metadata = root["metadata"]?.object else {
-            return object.sorted
-        }
-        metadata["managedFields"] = nil
-        root["metadata"] = .object(metadata)
-        return JSONValue.object(root).sorted
+    private func cleaned(_ document: JSONValue) -> JSONValue {
+        guard !self.showsManagedFields else { return document }
+        var result = document
+        result[at: "metadata.managedFields"] = nil
+        if let items = Self.items(document) { result[at: "items"] = .array(items.map(self.cleaned)) }
+        return result
     }
 
-    private static func list(_ values: [JSONValue]) -> JSONValue {
-        ["apiVersion": "v1", "items": .array(values), "kind": "List", "metadata": ["resourceVersion": ""]]
-    }
-
-    /// JSON with four spaces a level, as kubectl prints it.
-    static func indented(_ value: JSONValue, level: Int = 0) -> String {
-        let inner = String(repeating: "    ", count: level + 1)
-        let outer = String(repeating: "    ", count: level)
+    /// JSON with a line for each value, as kubectl prints it.
+    static func indented(_ value: JSONValue, step: String = "    ", outer: String = "") -> String {
+        let inner = outer + step
         switch value {
         case .array(let elements) where !elements.isEmpty:
-            let lines = elements.map { inner + Self.indented($0, level: level + 1) }
+            let lines = elements.map { inner + Self.indented($0, step: step, outer: inner) }
             return "[\n" + lines.joined(separator: ",\n") + "\n\(outer)]"
         case .object(let object) where !object.isEmpty:
             let lines = object.members.map { member in
-                inner + JSONValue.string(member.key).text + ": " + Self.indented(member.value, level: level + 1)
+                inner + JSONValue.string(member.key).text + ": " + Self.indented(member.value, step: step, outer: inner)
             }
             return "{\n" + lines.joined(separator: ",\n") + "\n\(outer)}"
         default: return value.text

@@ -14,7 +14,8 @@ struct ObjectTable: Hashable, Sendable {
 
     struct Row: Hashable, Sendable {
         var cells: [JSONValue]
-        var metadata: JSONValue
+        /// The object, or the part of its metadata that printing needs.
+        var object: JSONValue
     }
 
     /// The `Accept` header; servers without Table support send objects.
@@ -23,11 +24,13 @@ struct ObjectTable: Hashable, Sendable {
     /// The column definitions; in a watch, only the first event has them.
     var columns: [Column]
     var rows: [Row]
-    var resourceVersion: String
+}
 
-    /// - Parameter now: the reference time for ages, if the server sent objects instead of a Table.
-    init(_ answer: JSONValue, now: Instant) {
-        self.resourceVersion = answer["metadata"]?["resourceVersion"]?.string ?? ""
+extension ObjectTable {
+    /// - Parameters:
+    ///   - now: the reference time for ages, if the server sent objects instead of a Table.
+    ///   - keepsObjects: true if the rows need all that the server has sent of their objects.
+    init(_ answer: JSONValue, now: Instant, keepsObjects: Bool = false) {
         if answer["kind"] == "Table" {
             self.columns = (answer["columnDefinitions"]?.array ?? []).map { column in
                 Column(
@@ -37,13 +40,18 @@ struct ObjectTable: Hashable, Sendable {
                 )
             }
             self.rows = (answer["rows"]?.array ?? []).map { row in
-                Row(cells: row["cells"]?.array ?? [], metadata: row["object"]?["metadata"] ?? .null)
+                let object = row["object"] ?? .null
+                let kept = JSONObject(["namespace", "uid", "labels"].map { ($0, object["metadata"]?[$0] ?? .null) })
+                return Row(
+                    cells: row["cells"]?.array ?? [],
+                    object: keepsObjects ? object : ["metadata": .object(kept)]
+                )
             }
         } else {
             self.columns = [Column(name: "Name", isName: true), Column(name: "Age")]
             self.rows = (answer["items"]?.array ?? [answer]).map { object in
                 let metadata = object["metadata"] ?? .null
-                return Row(cells: [metadata["name"] ?? .null, Self.age(metadata, now)], metadata: metadata)
+                return Row(cells: [metadata["name"] ?? .null, Self.age(metadata, now)], object: object)
             }
         }
     }

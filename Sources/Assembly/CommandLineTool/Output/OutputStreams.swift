@@ -9,6 +9,7 @@ package protocol OutputStreams: Sendable {
 
 extension OutputStreams {
     package func write(_ text: String) { self.write(Array(text.utf8)) }
+    func write(lines: [String]) { self.write(lines.map { $0 + "\n" }.joined()) }
     package func writeError(_ text: String) { self.writeError(Array(text.utf8)) }
 }
 

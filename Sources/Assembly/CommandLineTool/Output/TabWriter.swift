@@ -18,6 +18,9 @@ package struct TabWriter {
         return self.format(text, remembering: &widths)
     }
 
+    /// Aligns rows of cells, and ends each with a newline.
+    func format(rows: [[String]]) -> String { self.format(rows.map { $0.joined(separator: "\t") + "\n" }.joined()) }
+
     /// - Parameter remembered: the column widths of earlier texts, which are updated with those of this one.
     package func format(_ text: String, remembering remembered: inout [Int]) -> String {
         let lines = text.split(separator: "\n", omittingEmptySubsequences: false).map {

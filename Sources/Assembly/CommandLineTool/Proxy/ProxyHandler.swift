@@ -71,6 +71,9 @@ final class ProxyHandler: HTTPHandler {
         if let token = self.configuration.token, request.head.headers.first("authorization") == nil {
             request.head.headers.append("authorization", "Bearer \(token)")
         }
+        if request.head.headers.first("impersonate-user") == nil {
+            for (name, value) in self.configuration.headers { request.head.headers.append(name, value) }
+        }
         try await UpgradeProxy.forward(
             request,
             response,

@@ -57,28 +57,20 @@ struct PodTarget: Sendable {
         if let best = ranked.max(by: { $0.rank < $1.rank }) { return (best.pod, pods.items.count) }
         let scope = InformerScope(CoreV1.Pod.resource, namespace: namespace, labelSelector: selector)
         let feed = ObjectFeed(scope, client: session.client) { CoreV1.Pod(underlying: $0) }
-        return try await withThrowingTaskGroup(of: CoreV1.Pod?.self) { group in
-            group.addTask {
-                var found: CoreV1.Pod?
-                try await feed.wait(from: pods.resourceVersion, clock: SystemWallClock()) { change in
-                    found = change.present.first
-                    return found != nil
-                }
-                return found
+        let found = try await session.waiting(for: "a pod", limit: timeout) {
+            var found: [CoreV1.Pod] = []
+            try await feed.wait(from: pods.resourceVersion, clock: SystemWallClock()) { change in
+                found = change.present
+                return !found.isEmpty
             }
-            group.addTask {
-                try await SystemWallClock().sleep(for: timeout)
-                return nil
-            }
-            defer { group.cancelAll() }
-            guard let pod = try await group.next() ?? nil else {
-                throw CommandError("timed out waiting for the condition")
-            }
-            return (pod, 1)
+            return found
         }
+        guard let pod = found?.first else { throw CommandError("timed out waiting for the condition") }
+        return (pod, 1)
     }
 
-    private func selector(_ failure: String) throws -> String {
+    /// The label selector of the pods; throws an error that begins with `failure` if there is none.
+    func selector(_ failure: String) throws -> String {
         // kubectl prints the object's Go type.
         let type = "*\(self.resource.version).\(self.resource.kind)"
         guard Self.selecting.contains(self.resource.kind), let workload = Workload(self.object) else {

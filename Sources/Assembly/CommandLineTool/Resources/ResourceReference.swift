@@ -24,20 +24,13 @@ struct ResourceReference: Hashable, Sendable {
         return resources.map { ResourceReference(resource: $0, names: names) }
     }
 
-    /// A GET request for each named object.
-    func requests(namespace: String?) -> [(ServedResource, APIRequest)] {
-        self.names.map { name in
-            (self.resource, APIRequest(.get, self.resource.groupVersionResource, namespace: namespace, name: name))
-        }
-    }
-
     private static func pair(_ argument: String, in served: ServedResources) throws -> ResourceReference {
         let parts = argument.split(separator: "/", omittingEmptySubsequences: false).map(String.init)
         guard parts.count > 1 else {
             throw CommandError(
                 "there is no need to specify a resource type as a separate argument when passing arguments in "
-                    + "resource/name form (e.g. 'mctl get resource/<resource_name>' instead of "
-                    + "'mctl get resource resource/<resource_name>'"
+                    + "resource/name form (e.g. '\(MctlCommand.name) get resource/<resource_name>' instead of "
+                    + "'\(MctlCommand.name) get resource resource/<resource_name>'"
             )
         }
         guard parts.count == 2 else {

@@ -1,5 +1,6 @@
 internal import Documents
 internal import KubernetesAPI
+internal import Wire
 
 /// A resource that a server serves: what commands need to know of it.
 struct ServedResource: Hashable, Sendable {
@@ -11,6 +12,8 @@ struct ServedResource: Hashable, Sendable {
     var shortNames: [String]
     var categories: [String]
     var isNamespaced: Bool
+    /// Empty unless the server has told them.
+    var verbs: [String] = []
 
     var groupVersionKind: GroupVersionKind {
         GroupVersionKind(group: self.group, version: self.version, kind: self.kind)
@@ -25,6 +28,12 @@ struct ServedResource: Hashable, Sendable {
     }
     /// "pods", "deployments.apps".
     var groupResource: GroupResource { GroupResource(group: self.group, resource: self.plural) }
+    /// "apps/v1, Resource=deployments", as Go writes it.
+    var resourceText: String { "\(self.group)/\(self.version), Resource=\(self.plural)" }
+    /// "apps/v1, Kind=Deployment".
+    var kindText: String { "\(self.group)/\(self.version), Kind=\(self.kind)" }
+    /// The type of a built-in kind; nil for others.
+    var schema: MessageSchema? { ResourceRegistry.builtIn.resource(of: self.groupVersionKind)?.schema }
 
     /// Returns the objects of a response, a list or a single object. List items get the `apiVersion` and `kind` they
     /// omit.
@@ -66,7 +75,8 @@ extension ServedResource {
             singular: found.singularResource,
             shortNames: found.shortNames,
             categories: found.categories,
-            isNamespaced: found.scope == .namespaced
+            isNamespaced: found.scope == .namespaced,
+            verbs: found.verbs
         )
     }
 }

@@ -9,6 +9,12 @@ struct ServedResources: Sendable {
     /// The built-in resources, which suffice for commands on pods and need no discovery request.
     static let builtIn = ServedResources(resources: ResourceRegistry.builtIn.resources.map(ServedResource.init))
 
+    /// Each resource in the version that the server prefers.
+    var preferred: [ServedResource] {
+        var known: Set<GroupResource> = []
+        return self.resources.filter { known.insert($0.groupResource).inserted }
+    }
+
     /// Finds a resource by its plural, singular, short name or kind, alone or with `.group` or `.version.group`; the
     /// group may be cut off at its end.
     ///
@@ -29,10 +35,7 @@ struct ServedResources: Sendable {
 
     /// Returns the resources of a category such as `all`, each in one version, or else the one resource with the name.
     func resources(named name: String) throws -> [ServedResource] {
-        var known: Set<GroupResource> = []
-        let members = self.resources.filter {
-            $0.categories.contains(name) && known.insert($0.groupResource).inserted
-        }
+        let members = self.preferred.filter { $0.categories.contains(name) }
         return members.isEmpty ? [try self.resource(named: name)] : members
     }
 

@@ -5,7 +5,7 @@ internal import KubernetesAPI
 struct RolloutHistoryCommand: SessionCommand {
     static let configuration = CommandConfiguration(commandName: "history", abstract: "View rollout history.")
 
-    @OptionGroup var global: GlobalOptions
+    @OptionGroup(title: "Connection") var global: GlobalOptions
     @OptionGroup var targets: RolloutTargets
     @Option(name: .long, help: "Show this revision's pod template; 0: list all revisions.") var revision: Int64 = 0
 

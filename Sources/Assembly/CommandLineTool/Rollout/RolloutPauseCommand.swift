@@ -8,7 +8,7 @@ internal import Wire
 struct RolloutPauseCommand: SessionCommand {
     static let configuration = CommandConfiguration(commandName: "pause", abstract: "Mark the resource as paused.")
 
-    @OptionGroup var global: GlobalOptions
+    @OptionGroup(title: "Connection") var global: GlobalOptions
     @OptionGroup var targets: RolloutTargets
 
     func run(_ session: Session) async throws {
@@ -26,7 +26,7 @@ struct RolloutPauseCommand: SessionCommand {
 struct RolloutResumeCommand: SessionCommand {
     static let configuration = CommandConfiguration(commandName: "resume", abstract: "Resume a paused resource.")
 
-    @OptionGroup var global: GlobalOptions
+    @OptionGroup(title: "Connection") var global: GlobalOptions
     @OptionGroup var targets: RolloutTargets
 
     func run(_ session: Session) async throws {
@@ -46,7 +46,7 @@ struct RolloutRestartCommand: SessionCommand {
 
     static let annotation = "kubectl.kubernetes.io/restartedAt"
 
-    @OptionGroup var global: GlobalOptions
+    @OptionGroup(title: "Connection") var global: GlobalOptions
     @OptionGroup var targets: RolloutTargets
 
     func run(_ session: Session) async throws {

@@ -8,7 +8,7 @@ internal import Wire
 struct RolloutStatusCommand: SessionCommand {
     static let configuration = CommandConfiguration(commandName: "status", abstract: "Show the status of the rollout.")
 
-    @OptionGroup var global: GlobalOptions
+    @OptionGroup(title: "Connection") var global: GlobalOptions
     @OptionGroup var targets: RolloutTargets
     @Flag(name: [.short, .long], inversion: .prefixedNo, help: "Watch the rollout until it is done.") var watch = true
     @Option(name: .long, help: "Watch timeout, such as 90s or 5m; 0s: none.") var timeout = "0s"

@@ -8,7 +8,7 @@ internal import Wire
 struct RolloutUndoCommand: SessionCommand {
     static let configuration = CommandConfiguration(commandName: "undo", abstract: "Undo a previous rollout.")
 
-    @OptionGroup var global: GlobalOptions
+    @OptionGroup(title: "Connection") var global: GlobalOptions
     @OptionGroup var targets: RolloutTargets
     @Option(name: .long, help: "The revision to roll back to; 0: the one before.") var toRevision: Int64 = 0
 

@@ -73,12 +73,15 @@ extension Session {
     func patch(_ workload: RolloutWorkload, type: PatchType, patch: JSONValue) async throws {
         let (resource, metadata) = (workload.resource.groupVersionResource, workload.object.objectMeta)
         let namespace = metadata.namespace.nonEmpty
+        var options = WriteOptions()
+        options.fieldManager = "kubectl-rollout"
         _ = try await self.client.patch(
             resource,
             namespace: namespace,
             name: metadata.name,
             type: type,
-            bytes: patch.encoded
+            bytes: patch.encoded,
+            options: options
         )
     }
 }

@@ -1,0 +1,73 @@
+internal import Core
+internal import KubernetesClient
+internal import Linux
+internal import Logging
+internal import Synchronization
+internal import Transport
+
+/// A command's transport. It connects at the first request, so that a command without one needs no cluster, and again
+/// when a plugin's credentials have expired. It prints the server's warnings, each text once. State: `Mutex`.
+final class SessionTransport: APITransport {
+    private let profile: ClientProfile
+    private let logsRequests: Bool
+    private let terminal: any OutputStreams
+    private let shown = Mutex(TextSet())
+    /// The last one is in use. The others may still carry streams.
+    private let connections = Mutex<[(transport: HTTPAPITransport, expiry: Int64?)]>([])
+
+    init(_ profile: ClientProfile, logsRequests: Bool, terminal: any OutputStreams) {
+        (self.profile, self.logsRequests, self.terminal) = (profile, logsRequests, terminal)
+    }
+
+    func send(_ request: APIRequest) async throws -> APIResponse {
+        let response: APIResponse
+        do {
+            response = try await self.transport().send(request)
+        } catch let error as TransportError where error.code == .connectFailed {
+            throw CommandError(
+                "\(self.profile.server): \(Self.cause(of: error))",
+                prefix: "Unable to connect to the server: "
+            )
+        }
+        if self.logsRequests {
+            self.terminal.writeError(
+                LogLine.info("\(request.verb.method) \(self.profile.server)\(request.path) \(response.status)")
+            )
+        }
+        for text in response.warnings where self.shown.withLock({ $0.insert(text).inserted }) {
+            self.terminal.writeError("Warning: \(text)\n")
+        }
+        return response
+    }
+
+    func upgrade(_ request: APIRequest, subprotocols: [String]) async throws -> UpgradedConnection {
+        try await self.transport().upgrade(request, subprotocols: subprotocols)
+    }
+
+    func shutdown() async {
+        for connection in self.connections.withLock({ $0 }) { await connection.transport.shutdown() }
+    }
+
+    /// Returns the gist of a failure to connect, which the libraries bury in their own terms.
+    private static func cause(of error: TransportError) -> String {
+        let text = "\(error.cause ?? error)"
+        if text.contains("CERTIFICATE_VERIFY_FAILED") {
+            return "its certificate has expired, or is not from the kubeconfig's CA"
+        }
+        return text.between("errno: ", ")").flatMap { Int32($0) }.map { ErrorNumber.text($0).lowercased() } ?? text
+    }
+
+    /// A plugin runs under the lock, since no request can do without its answer, and it must not prompt twice.
+    private func transport() throws -> HTTPAPITransport {
+        try self.connections.withLock { connections in
+            let now = SystemWallClock().now().secondsSinceEpoch
+            if let last = connections.last, now < last.expiry ?? .max { return last.transport }
+            var logger = Logger(label: "mctl")
+            logger.logLevel = .error
+            let (configuration, expiry) = try self.profile.connect()
+            let transport = try HTTPAPITransport(configuration, logger: logger)
+            connections.append((transport, expiry))
+            return transport
+        }
+    }
+}

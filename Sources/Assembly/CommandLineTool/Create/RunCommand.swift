@@ -1,0 +1,117 @@
+internal import ArgumentParser
+internal import Core
+internal import Documents
+internal import KubernetesAPI
+internal import KubernetesClient
+
+/// `mctl run NAME --image IMAGE [-it] [--rm] [-- ARGUMENTS]`.
+struct RunCommand: ChangingCommand {
+    static let configuration = CommandConfiguration(commandName: "run", abstract: "Run an image in a new pod.")
+
+    @OptionGroup(title: "Connection") var global: GlobalOptions
+    @OptionGroup var changes: ChangeOptions
+    @OptionGroup var printing: PrintOptions
+    @OptionGroup var new: NewObjectOptions
+    @OptionGroup var patch: OverrideOptions
+    @OptionGroup var wait: PodWaitOptions
+    @Argument(help: "The arguments of the image's command, after --.") var arguments: [String] = []
+    @Option(help: "The image to run.") var image: String
+    @Option(help: "Always, IfNotPresent or Never.") var imagePullPolicy = ""
+    @Flag(help: "Take the arguments for the whole command.") var command = false
+    @Option(help: "The restart policy: Always, OnFailure or Never.") var restart = "Always"
+    @Option(help: "A variable as KEY=VALUE; may be repeated.") var env: [String] = []
+    @Option(name: .shortAndLong, help: "The pod's labels; by default run=NAME.") var labels: String?
+    @Option(help: "An annotation as KEY=VALUE; may be repeated.") var annotations: [String] = []
+    @Option(help: "The port that the container exposes.") var port: Int32?
+    @Flag(help: "Also create a Service for that port.") var expose = false
+    @Flag(help: "Run the container with all privileges.") var privileged = false
+    @Flag(name: [.customShort("i"), .long], help: "Attach, and pass stdin to the container.") var stdin = false
+    @Flag(name: .shortAndLong, help: "Give the container a terminal.") var tty = false
+    @Flag(inversion: .prefixedNo, help: "Attach to the container once it runs.") var attach: Bool?
+    @Flag(help: "Keep the container's stdin open after detaching.") var leaveStdinOpen = false
+    @Flag(help: "Delete the pod after detaching.") var rm = false
+    @Flag(name: .shortAndLong, help: "Only print the container's output.") var quiet = false
+
+    private var attaches: Bool { self.attach ?? self.stdin }
+
+    func run(_ session: Session) async throws {
+        try self.check()
+        let timeout = try self.wait.timeout(of: "run")
+        var (writer, made, failures) = (try self.writer(session, manager: "kubectl-run"), [Manifest](), [any Error]())
+        await failures.collect {
+            for object in try self.objects(session) {
+                made.append(try await writer.create(generated: object, savesConfig: self.new.saveConfig))
+            }
+            for object in made.dropFirst(self.attaches ? 1 : 0).reversed() {
+                try writer.report(object, "created", isTyped: true)
+            }
+            if self.attaches { try await self.accompany(made[0], timeout: timeout, session) }
+        }
+        for object in made where self.rm {
+            if !self.quiet { session.terminal.write("\(object.resource.objectPrefix) \"\(object.name)\" deleted\n") }
+            await failures.collect { try await writer.deleteAndWait(object) }
+        }
+        if let failure = failures.first { throw failure }
+    }
+
+    private func check() throws {
+        let rules = [
+            (self.tty && !self.stdin, "-i/--stdin is required for containers with -t/--tty=true"),
+            (self.expose && self.port == nil, "--port must be set when exposing a service"),
+            (self.rm && !self.attaches, "--rm should only be used for attached containers"),
+            (self.attaches && self.changes.dryRun != .off, "a dry run has no container to attach to"),
+            (!["Always", "OnFailure", "Never"].contains(self.restart), "invalid restart policy: \(self.restart)"),
+        ]
+        if let broken = rules.first(where: \.0) { throw CommandError.usage(broken.1, of: "run") }
+    }
+
+    /// The pod, and its Service if it is to have one.
+    private func objects(_ session: Session) throws -> [Manifest] {
+        let (name, port) = (self.new.name, JSONValue(number: self.port))
+        var container: JSONValue = [
+            "name": .string(name), "image": .string(self.image), "imagePullPolicy": .string(self.imagePullPolicy),
+            "stdin": .bool(self.stdin),
+            "stdinOnce": .bool(self.stdin && !self.leaveStdinOpen), "tty": .bool(self.tty),
+        ]
+        container[at: self.command ? "command" : "args"] = JSONValue(strings: self.arguments)
+        container[at: "env"] = .array(try EnvironmentChange(self.env).apply(to: []))
+        if self.port != nil { container[at: "ports"] = [["containerPort": port]] }
+        if self.privileged { container[at: "securityContext.privileged"] = true }
+        let labels = try (self.labels ?? "run=\(name)").parts(",").pairs(of: "--labels")
+        let content: JSONValue = [
+            "metadata": ["labels": labels, "annotations": try self.annotations.pairs(of: "--annotations")],
+            "spec": ["containers": [container], "dnsPolicy": "ClusterFirst", "restartPolicy": .string(self.restart)],
+        ]
+        let pod = try self.patch.apply(to: Manifest(new: "pods", named: name, content: content, in: session))
+        guard self.expose else { return [pod] }
+        let service: JSONValue = [
+            "metadata": ["labels": self.labels == nil ? .null : labels],
+            "spec": ["selector": labels, "ports": [["port": port, "protocol": "TCP", "targetPort": port]]],
+        ]
+        return [pod, try Manifest(new: "services", named: name, content: service, in: session)]
+    }
+
+    /// Attaches to the pod. If it is never restarted, its exit code becomes this command's.
+    private func accompany(_ object: Manifest, timeout: Duration, _ session: Session) async throws {
+        let pod = try CoreV1.Pod(json: object.json.encoded)
+        let name = try PodContainer.choose(nil, in: pod, quiet: true, session.terminal).name
+        try await DebugAttachment(stdin: self.stdin, tty: self.tty, quiet: self.quiet, timeout: timeout).run(
+            pod,
+            container: name,
+            session
+        )
+        guard self.restart == "Never", !self.leaveStdinOpen else { return }
+        let feed = ObjectFeed(InformerScope(CoreV1.Pod.resource, object: object.key), client: session.client) {
+            CoreV1.Pod(underlying: $0)
+        }
+        var end: CoreV1.ContainerStateTerminated?
+        try await feed.wait(clock: SystemWallClock()) { change in
+            guard let current = change.present.first else { throw CommandError("\(object.title) was deleted") }
+            end = current.status.containerStatuses.first { $0.name == name }?.state.terminated
+            return end != nil
+        }
+        guard let end, end.exitCode != 0 else { return }
+        let message = "pod \(object.key) terminated (\(end.reason))" + (end.message.isEmpty ? "" : "\n" + end.message)
+        throw CommandError(message, exitCode: end.exitCode, prefix: "")
+    }
+}

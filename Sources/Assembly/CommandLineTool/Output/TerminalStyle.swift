@@ -1,0 +1,34 @@
+internal import Linux
+
+/// Colours and redrawing, which only a terminal gets. `NO_COLOR` turns the colours off.
+struct TerminalStyle {
+    /// The graphic renditions of ECMA-48.
+    enum Rendition: Int {
+        case bold = 1, faint
+        case red = 31, green, yellow, blue, magenta, cyan
+    }
+
+    static let output = TerminalStyle(descriptor: 1)
+    static let errors = TerminalStyle(descriptor: 2)
+    static let eraseLine = "\r\u{1B}[K"
+    static let eraseScreen = "\u{1B}[H\u{1B}[J"
+
+    /// True if the stream can be redrawn.
+    let isLive: Bool
+    private let hasColours: Bool
+
+    private init(descriptor: Int32) {
+        self.isLive = Terminal.isTerminal(descriptor) && CurrentProcess.environment("TERM") ?? "dumb" != "dumb"
+        self.hasColours = self.isLive && CurrentProcess.environment("NO_COLOR") ?? "" == ""
+    }
+
+    func paint(_ text: String, _ rendition: Rendition) -> String {
+        self.hasColours ? "\u{1B}[\(rendition.rawValue)m\(text)\u{1B}[0m" : text
+    }
+
+    /// Returns text from an object without the characters with which it could control the terminal.
+    static func harmless(_ text: String) -> String {
+        guard text.utf8.contains(where: { $0 == 0x1B || $0 == 0x0D }) else { return text }
+        return text.replacing("\u{1B}", with: "^[").replacing("\r", with: "\\r")
+    }
+}

@@ -1,0 +1,45 @@
+internal import ArgumentParser
+internal import Linux
+
+/// `mctl plugin list`. A program `kubectl-foo-bar` on the `PATH` is the command `foo bar`.
+struct PluginCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "plugin",
+        abstract: "List the plugins on the PATH.",
+        subcommands: [List.self]
+    )
+    private static let prefixes = MctlCommand.names.map { $0 + "-" }
+
+    /// Becomes the plugin with the longest name that the arguments begin with. Returns if there is none.
+    static func replaceProcess(with arguments: [String]) throws {
+        let words = arguments.prefix { !$0.hasPrefix("-") && !$0.contains("/") }.map { $0.replacing("-", with: "_") }
+        for count in words.indices.reversed().map({ $0 + 1 }) {
+            for prefix in Self.prefixes {
+                try UserProgram(prefix + words[..<count].joined(separator: "-"))?.replaceProcess(
+                    Array(arguments[count...])
+                )
+            }
+        }
+    }
+
+    struct List: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "List the programs whose names begin with kubectl- or mctl-."
+        )
+
+        @Flag(help: "Print names instead of paths.") var nameOnly = false
+
+        func run() async throws {
+            let found = UserProgram.directories.flatMap { directory in
+                ((try? Files.names(in: directory)) ?? []).sorted()
+                    .filter { name in
+                        PluginCommand.prefixes.contains { name.hasPrefix($0) }
+                            && UserProgram("\(directory)/\(name)") != nil
+                    }
+                    .map { self.nameOnly ? $0 : "\(directory)/\($0)" }
+            }
+            guard !found.isEmpty else { throw CommandError("unable to find any kubectl plugins in your PATH") }
+            StandardTerminal().write(lines: ["The following compatible plugins are available:", ""] + found)
+        }
+    }
+}

@@ -1,0 +1,149 @@
+internal import ArgumentParser
+internal import Documents
+internal import KubernetesClient
+
+/// The flags that choose objects without naming them.
+struct SelectorOptions: ParsableArguments {
+    @Option(name: [.customShort("l"), .long], help: "Selector (label query).") var selector = ""
+    @Option(help: "Selector (field query).") var fieldSelector = ""
+    @Flag(help: "Select all objects of the type in the namespace.") var all = false
+    @Flag(name: [.customShort("A"), .long], help: "Select from all namespaces.") var allNamespaces = false
+}
+
+/// The objects that a command is about: by type and name, by selectors, or as files list them.
+struct ObjectSelection {
+    /// The request that reads one object, or a list of them.
+    struct Query {
+        var resource: ServedResource
+        var request: APIRequest
+        /// The file that names the object; empty if none does.
+        var source = ""
+    }
+
+    var arguments: [String]
+    var files: ManifestOptions?
+    var selectors: SelectorOptions?
+    /// True if a type alone stands for all its objects.
+    var listsByDefault = false
+    /// True if the files' objects are taken as they are, without asking the server.
+    var isLocal = false
+
+    var hasFiles: Bool { self.files?.isEmpty == false }
+
+    /// Returns the requests in the order of the command line. Errors in files are appended to `failures`.
+    func queries(_ session: Session, failures: inout [any Error]) async throws -> [Query] {
+        if let files = self.files, self.hasFiles {
+            guard self.arguments.isEmpty else {
+                throw CommandError(
+                    "when paths, URLs, or stdin is provided as input, "
+                        + "you may not specify a resource by arguments as well"
+                )
+            }
+            guard self.selectors?.fieldSelector.nonEmpty == nil else {
+                throw CommandError("--field-selector does not apply to files")
+            }
+            let manifests = try await files.read(session, selector: self.selectors?.selector ?? "", failures: &failures)
+            if manifests.contains(where: \.name.isEmpty) {
+                failures.append(CommandError("resource name may not be empty"))
+            }
+            return manifests.filter { !$0.name.isEmpty }.map {
+                Query(resource: $0.resource, request: $0.request(.get), source: $0.source)
+            }
+        }
+        guard !self.arguments.isEmpty else {
+            throw CommandError(
+                "You must provide one or more resources by argument or filename.\nExample resource specifications "
+                    + "include:\n   '-f rsrc.yaml'\n   '--filename=rsrc.json'\n   '<resource> <name>'\n   '<resource>'"
+            )
+        }
+        let filters = [
+            ("labelSelector", self.selectors?.selector ?? ""), ("fieldSelector", self.selectors?.fieldSelector ?? ""),
+        ].filter { !$0.1.isEmpty }
+        let selects = !filters.isEmpty || self.selectors?.all == true
+        guard filters.isEmpty || self.selectors?.all != true else {
+            throw CommandError("cannot set --all and --selector at the same time")
+        }
+        return try ResourceReference.parse(self.arguments, in: try await session.discover()).flatMap { reference in
+            let resource = reference.resource
+            let namespace = resource.isNamespaced && self.selectors?.allNamespaces != true ? session.namespace : nil
+            guard !reference.names.isEmpty else {
+                guard selects || self.listsByDefault else {
+                    throw CommandError("resource(s) were provided, but no name was specified")
+                }
+                var request = APIRequest(.list, resource.groupVersionResource, namespace: namespace)
+                request.query = filters
+                return [Query(resource: resource, request: request)]
+            }
+            guard !selects else { throw CommandError("name cannot be provided when a selector is specified") }
+            guard namespace != nil || !resource.isNamespaced else {
+                throw CommandError("a resource cannot be retrieved by name across all namespaces")
+            }
+            return reference.names.map {
+                Query(
+                    resource: resource,
+                    request: APIRequest(.get, resource.groupVersionResource, namespace: namespace, name: $0)
+                )
+            }
+        }
+    }
+
+    /// Reads the objects and runs `body` for each. Goes on after a failure, and throws all of them at the end.
+    /// - Returns: the number of objects.
+    @discardableResult
+    func forEach(_ session: Session, _ body: (Manifest) async throws -> Void) async throws -> Int {
+        var (failures, objects) = ([any Error](), [Manifest]())
+        if self.isLocal {
+            guard let files = self.files, self.hasFiles, self.arguments.isEmpty else {
+                throw CommandError("--local needs the objects from --filename")
+            }
+            objects = try await files.read(
+                session,
+                isLocal: true,
+                selector: self.selectors?.selector ?? "",
+                failures: &failures
+            )
+        } else {
+            for query in try await self.queries(session, failures: &failures) {
+                await failures.collect { objects += try await session.objects(query) }
+            }
+        }
+        for object in objects { await failures.collect { try await body(object) } }
+        try failures.throwAll()
+        return objects.count
+    }
+
+    /// Splits arguments into those that name objects, and the changes `KEY=VALUE` and `KEY-` that follow them.
+    static func split(_ arguments: [String]) -> (names: [String], changes: [String]) {
+        let names = arguments.prefix { !$0.contains("=") && !$0.hasSuffix("-") }
+        return (Array(names), Array(arguments.dropFirst(names.count)))
+    }
+}
+
+extension Session {
+    /// Reads the object or the list that a query asks for.
+    func objects(_ query: ObjectSelection.Query) async throws -> [Manifest] {
+        do {
+            return query.resource.objects(in: try await self.client.json(query.request)).map {
+                Manifest(resource: query.resource, json: $0, source: query.source)
+            }
+        } catch {
+            throw await self.blamingNamespace(error, query.request.namespace)
+        }
+    }
+
+    /// Lists only the metadata of a resource's objects. The namespace counts only if the resource has any.
+    func metadata(of resource: ServedResource, namespace: String?) async throws -> [JSONValue] {
+        var request = APIRequest(
+            .list,
+            resource.groupVersionResource,
+            namespace: resource.isNamespaced ? namespace : nil
+        )
+        request.accept = "application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1,application/json"
+        return try await self.client.json(request).list("items").compactMap { $0["metadata"] }
+    }
+
+    /// Says that a list is empty.
+    func sayNothingFound(inNamespace: Bool) {
+        self.terminal.writeError("No resources found\(inNamespace ? " in \(self.namespace) namespace." : "")\n")
+    }
+}

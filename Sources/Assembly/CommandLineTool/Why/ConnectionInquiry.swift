@@ -1,0 +1,216 @@
+internal import Core
+internal import Documents
+internal import KubernetesAPI
+
+/// Follows a connection from a pod through DNS, a Service and the NetworkPolicies to the port at its other end.
+struct ConnectionInquiry {
+    let inquiry: Inquiry
+    let source: Manifest
+    /// The port's number or name.
+    let port: String
+    /// `TCP` or `UDP`.
+    let transport: String
+
+    private var evidence: Evidence { self.inquiry.evidence }
+
+    /// Returns what stops a connection to `svc/NAME`, `pod/NAME`, a Service's DNS name or an address, if anything.
+    func cause(to target: String) async throws -> Cause? {
+        guard self.source.isActive, self.source.json.has("status.podIP") else {
+            return await self.inquiry.cause(of: self.source) ?? Cause(self.source, "PodEnded", message: "it has ended")
+        }
+        if let address = IPAddress(target) { return try await self.cause(to: address) }
+        guard case (let type, let name?) = target.cut(at: "/") else { return try await self.cause(toName: target) }
+        if try ServedResources.builtIn.resource(named: type).kind == "Service" {
+            return try await self.cause(toName: name)
+        }
+        return try await self.cause(toPod: Self.pod(target, self.evidence.session))
+    }
+
+    /// Returns the pod that `NAME` or `TYPE/NAME` stands for.
+    static func pod(_ name: String, _ session: Session) async throws -> Manifest {
+        let pod = try await PodTarget(name, session).pod(
+            for: .attaching,
+            timeout: .seconds(1),
+            failure: "cannot find a pod of",
+            session
+        ).pod
+        return try Manifest(JSONParser.parse(pod.json()), source: "", .builtIn)
+    }
+
+    private func cause(to address: IPAddress) async throws -> Cause? {
+        if let service = await self.evidence.list("services")?.first(where: {
+            $0.json.texts("spec.clusterIPs").contains("\(address)")
+        }) {
+            return try await self.cause(toService: service)
+        }
+        if let pod = await self.evidence.list("pods")?.first(where: {
+            $0.isActive && !$0.usesHostNetwork && $0.addresses.contains(address)
+        }) {
+            return try await self.cause(toPod: pod)
+        }
+        guard let number = Int64(self.port) else { throw CommandError("the port of \(address) must be a number") }
+        return await self.policy(to: .init(addresses: [address]), named: "\(address)", port: number)
+    }
+
+    private func cause(toName host: String) async throws -> Cause? {
+        let (labels, policy) = (host.lowercased().parts("."), self.source.json.text("spec.dnsPolicy"))
+        guard let name = labels.first, labels.count <= 2 || labels[2] == "svc" else {
+            throw CommandError("\(host) is not the name of a Service; give an address to check the policies")
+        }
+        if policy == "Default" || (policy == "ClusterFirst" && self.source.usesHostNetwork) {
+            return Cause(
+                self.source,
+                "NoClusterDNS",
+                message: "it uses its node's DNS, which knows no Services; set dnsPolicy to ClusterFirstWithHostNet"
+            )
+        }
+        let dns = PolicyVerdict.Peer(
+            namespace: "kube-system",
+            labels: ["k8s-app": "kube-dns"],
+            namespaceLabels: await self.labels(of: "kube-system"),
+            addresses: await self.dnsAddresses()
+        )
+        let lookup = ConnectionInquiry(inquiry: self.inquiry, source: self.source, port: "53", transport: "UDP")
+        if policy != "None",
+            var cause = await lookup.policy(to: dns, named: "the cluster's DNS", port: 53, portNames: ["dns"])
+        {
+            cause.reason = "DNSBlocked"
+            return cause
+        }
+        let namespace = labels.dropFirst().first ?? self.source.namespace
+        if let service = await self.evidence.object("services", name, in: namespace) {
+            return try await self.cause(toService: service)
+        }
+        guard await self.evidence.lacks("services", name, in: namespace) else { return nil }
+        let typo = await self.evidence.similar("services", to: name, in: namespace).map {
+            ([$0] + labels.dropFirst()).joined(separator: ".")
+        }
+        let elsewhere = await self.evidence.list("services")?.first { $0.name == name }.map {
+            "\(name).\($0.namespace ?? "")"
+        }
+        return Cause(
+            self.source,
+            "NameUnknown",
+            message: "no Service has the DNS name \(host)" + Inquiry.guess(elsewhere ?? typo)
+        )
+    }
+
+    private func cause(toService service: Manifest) async throws -> Cause? {
+        guard service.json.text("spec.type") != "ExternalName" else {
+            throw CommandError(
+                "\(service.title) is an alias of \(service.json.text("spec.externalName")): ask about that"
+            )
+        }
+        let pods = await self.inquiry.backends(of: service)?.filter(\.isReady) ?? []
+        if service.json.text("spec.clusterIP") == "None", let pod = pods.first {
+            return try await self.cause(toPod: pod)
+        }
+        guard let entry = service.servicePort(self.port, transport: self.transport) else {
+            return Cause(
+                service,
+                "ServicePortMissing",
+                message: "it has \(service.lack(ofPort: "\(self.port)/\(self.transport)"))"
+            )
+        }
+        if let cause = await self.inquiry.service(service, port: entry) { return cause }
+        for pod in pods {
+            if let number = pod.portNumber(entry["targetPort"]), let cause = await self.policy(to: pod, port: number) {
+                return cause
+            }
+        }
+        guard pods.isEmpty else { return nil }
+        for slice in await self.inquiry.slices(of: service) ?? [] {
+            guard
+                let number = slice.json.list("ports").first(where: { $0.text("name") == entry.text("name") })?["port"]?
+                    .integer
+            else { continue }
+            for address in slice.endpointAddresses {
+                if let cause = await self.policy(to: .init(addresses: [address]), named: "\(address)", port: number) {
+                    return cause
+                }
+            }
+        }
+        return nil
+    }
+
+    private func cause(toPod pod: Manifest) async throws -> Cause? {
+        guard let number = pod.portNumber(JSONValue(numberOrText: self.port)) else {
+            throw CommandError("\(pod.title) has no port named \(self.port)")
+        }
+        guard pod.json.list("status.containerStatuses").contains(where: { $0.has("state.running") }) else {
+            return await self.inquiry.cause(of: pod) ?? Cause(pod, "PodEnded", message: "it has ended")
+        }
+        if let cause = await self.policy(to: pod, port: number) { return cause }
+        return self.transport == "TCP" ? await self.inquiry.closed(port: number, of: pod)?.cause : nil
+    }
+
+    // MARK: Policies
+
+    private func policy(to pod: Manifest, port: Int64) async -> Cause? {
+        // No policy stands between a pod and itself, or keeps a node from its own pods.
+        let isFromItsNode =
+            self.source.usesHostNetwork && self.source.json.text("spec.nodeName") == pod.json.text("spec.nodeName")
+        guard pod.uid != self.source.uid, !isFromItsNode else { return nil }
+        let names = pod.containerPorts.filter { $0["containerPort"]?.integer == port }.map { $0.text("name") }
+        return await self.policy(to: self.peer(pod), named: pod.title, port: port, portNames: names)
+    }
+
+    private func policy(to peer: PolicyVerdict.Peer, named name: String, port: Int64, portNames: [String] = []) async
+        -> Cause?
+    {
+        let verdict = PolicyVerdict(
+            source: await self.peer(self.source),
+            destination: peer,
+            port: port,
+            portNames: portNames,
+            transport: self.transport
+        )
+        for (direction, namespace) in [
+            (PolicyVerdict.Direction.egress, verdict.source.namespace), (.ingress, peer.namespace),
+        ] where namespace != nil {
+            let policies = verdict.obstacles(
+                among: await self.evidence.list("networkpolicies", in: namespace) ?? [],
+                direction
+            )
+            guard let policy = policies.first else { continue }
+            let (rule, hasRules) = (verdict.rule(direction), policy.json.has("spec.\(direction)"))
+            return Cause(
+                policy,
+                "PolicyDenies",
+                message:
+                    "it has no \(direction) rule that lets \(self.source.title) reach \(name) "
+                    + "at port \(port)/\(self.transport)",
+                details: policies.dropFirst().map { "\($0.shortTitle) applies too, and has none either" },
+                fix: policy.setting("/spec/\(direction)" + (hasRules ? "/-" : ""), to: hasRules ? rule : [rule])
+            )
+        }
+        return nil
+    }
+
+    private func peer(_ pod: Manifest) async -> PolicyVerdict.Peer {
+        guard let namespace = pod.namespace, !pod.usesHostNetwork else { return .init(addresses: pod.addresses) }
+        return .init(
+            namespace: namespace,
+            labels: pod.json.labels(),
+            namespaceLabels: await self.labels(of: namespace),
+            addresses: pod.addresses
+        )
+    }
+
+    private func labels(of namespace: String) async -> [String: String] {
+        await self.evidence.object("namespaces", namespace)?.json.labels() ?? ["kubernetes.io/metadata.name": namespace]
+    }
+
+    private func dnsAddresses() async -> [IPAddress] {
+        guard let service = await self.evidence.object("services", "kube-dns", in: "kube-system") else { return [] }
+        return await self.inquiry.slices(of: service)?.flatMap(\.endpointAddresses) ?? []
+    }
+}
+
+extension Manifest {
+    fileprivate var usesHostNetwork: Bool { self.json[at: "spec.hostNetwork"] == true }
+    fileprivate var addresses: [IPAddress] { self.json.list("status.podIPs").compactMap { IPAddress($0.text("ip")) } }
+    fileprivate var endpointAddresses: [IPAddress] {
+        self.json.list("endpoints").flatMap { $0.texts("addresses") }.compactMap { IPAddress($0) }
+    }
+}

@@ -1,0 +1,175 @@
+internal import Documents
+internal import KubernetesAPI
+internal import KubernetesClient
+internal import NIOCore
+internal import Synchronization
+
+/// The facts that `why` reads from a cluster, each list once. It belongs to one task.
+final class Evidence {
+    /// A port on which a pod listens.
+    struct Listener: Equatable {
+        var port: Int64
+        var isLoopback: Bool
+    }
+
+    let session: Session
+    private let served: ServedResources
+    private let probes: Bool
+    private var lists: [[String]: [Manifest]?] = [:]
+    private var events: [String: [String: [JSONValue]]] = [:]
+    /// The things that could not be read, and about which nothing is therefore said.
+    private(set) var gaps: [String] = []
+
+    /// - Parameter probes: false never to run a command in a pod.
+    init(_ session: Session, probes: Bool) async throws {
+        (self.session, self.served, self.probes) = (session, try await session.discover(), probes)
+    }
+
+    /// True if lists were asked for, and none could be read.
+    var isEmpty: Bool { !self.lists.isEmpty && self.lists.values.allSatisfy { $0 == nil } }
+
+    /// The resources that namespaces hold.
+    var namespacedTypes: [String] {
+        self.served.preferred.filter { $0.isNamespaced && $0.verbs.contains("watch") }.map(\.groupResource.description)
+    }
+
+    /// Returns all objects of a type; nil if they cannot be read.
+    func list(_ type: String, in namespace: String? = nil) async -> [Manifest]? {
+        if let known = self.lists[[type, namespace ?? ""]] { return known }
+        var found: [Manifest]?
+        do {
+            let resource = try self.served.resource(named: type)
+            if resource.kind == "Secret" {
+                found = try await self.session.metadata(of: resource, namespace: namespace).map {
+                    Manifest(resource: resource, json: ["metadata": $0])
+                }
+            } else {
+                found = try await self.session.objects(
+                    .init(
+                        resource: resource,
+                        request: APIRequest(.list, resource.groupVersionResource, namespace: namespace)
+                    )
+                )
+            }
+        } catch {
+            self.gaps.append(
+                (error as? StatusError)?.isForbidden == true ? "\(type) (forbidden)" : "\(type) (\(error))"
+            )
+        }
+        self.lists.updateValue(found, forKey: [type, namespace ?? ""])
+        return found
+    }
+
+    func object(_ type: String, _ name: String, in namespace: String? = nil) async -> Manifest? {
+        await self.list(type, in: namespace)?.first { $0.name == name }
+    }
+
+    /// True only if the object is known not to exist.
+    func lacks(_ type: String, _ name: String, in namespace: String? = nil) async -> Bool {
+        await self.list(type, in: namespace)?.contains { $0.name == name } == false
+    }
+
+    /// Returns the name that a mistyped one probably meant.
+    func similar(_ type: String, to name: String, in namespace: String? = nil) async -> String? {
+        Spelling.similar(to: name, among: await self.list(type, in: namespace)?.map(\.name) ?? []).first
+    }
+
+    func dependents(_ type: String, of owner: Manifest) async -> [Manifest] {
+        let uid = owner.uid
+        return await self.list(type, in: owner.namespace)?.filter { $0.ownerUIDs.contains(uid) } ?? []
+    }
+
+    /// Returns the workload whose template makes an object, or the object itself.
+    func workload(of object: Manifest) async -> Manifest {
+        var top = object
+        for kinds in [
+            ["ReplicaSet", "ReplicationController", "StatefulSet", "DaemonSet", "Job"], ["Deployment", "CronJob"],
+        ] {
+            guard
+                let owner = top.json.list("metadata.ownerReferences").first(where: { kinds.contains($0.text("kind")) })
+            else { continue }
+            let candidates = await self.list(owner.text("kind").lowercased() + "s", in: object.namespace)
+            top = candidates?.first { $0.uid == owner.text("uid") } ?? top
+        }
+        return top
+    }
+
+    /// Returns the message of an object's newest event that has one of the reasons, and contains a text. Without
+    /// reasons, any warning counts.
+    func event(_ reasons: String..., about object: Manifest, container: String? = nil, containing text: String = "")
+        async -> String?
+    {
+        let namespace = object.namespace ?? "default"
+        if self.events[namespace] == nil {
+            self.events[namespace] = Dictionary(grouping: await self.list("events", in: namespace)?.map(\.json) ?? []) {
+                $0.text("involvedObject.uid")
+            }
+        }
+        let found = self.events[namespace]?[object.uid]?.filter { event in
+            let isAboutIt = container.map { event.text("involvedObject.fieldPath").hasSuffix("{\($0)}") } ?? true
+            return isAboutIt && (reasons.isEmpty ? event["type"] == "Warning" : reasons.contains(event.text("reason")))
+                && event.text("message").contains(text)
+        }
+        return found?.max { $0.lastSeen ?? 0 < $1.lastSeen ?? 0 }?.text("message")
+    }
+
+    /// Returns the last lines that a container wrote.
+    func lastLines(of container: String, in pod: Manifest, isPrevious: Bool) async -> [String] {
+        var request = pod.request(.get)
+        request.subresource = "log"
+        request.query = [
+            ("container", container), ("tailLines", "3"), ("limitBytes", "4096"), ("previous", "\(isPrevious)"),
+        ]
+        let bytes = try? await self.session.waiting(for: "the log of \(pod.title)", limit: .seconds(10)) {
+            [session, request] in
+            let body = try await session.client.stream(request)
+            var bytes: [UInt8] = []
+            while let chunk = try await body.next() { bytes += chunk.readableBytesView }
+            return bytes
+        }
+        return String(decoding: bytes ?? [], as: UTF8.self).parts("\n")
+    }
+
+    /// Returns a pod's listening TCP sockets, which `cat` reads in one of its containers; nil if none can do that.
+    func listeners(in pod: Manifest) async -> [Listener]? {
+        guard self.probes, let typed = try? CoreV1.Pod(json: pod.json.encoded) else { return nil }
+        for name in typed.spec.containers.map(\.name) {
+            let bytes = try? await self.session.waiting(for: "the ports of \(pod.title)", limit: .seconds(10)) {
+                [session] in
+                let output = Mutex<[UInt8]>([])
+                let command = RemoteCommandClient(output: { chunk in
+                    try output.withLock {
+                        guard $0.count < 32 << 20 else { throw BrokenStream() }
+                        $0 += chunk.readableBytesView
+                    }
+                })
+                let execution = try PodExecution(
+                    pod: typed,
+                    container: name,
+                    command: ["cat", "/proc/net/tcp", "/proc/net/tcp6"],
+                    session: session
+                )
+                do {
+                    try await command.run(execution.request(hasInput: false, hasError: false), session)
+                } catch is CommandError {
+                    // A kernel without IPv6 lacks the second file.
+                }
+                return output.withLock { $0 }
+            }
+            let table = String(decoding: bytes ?? [], as: UTF8.self)
+            if table.contains("local_address") { return Self.listeners(table) }
+        }
+        self.gaps.append("the open ports of \(pod.title) (cat cannot be run there)")
+        return nil
+    }
+
+    /// Parses `/proc/net/tcp` and `tcp6` (proc(5)), whose addresses are words in little-endian order.
+    static func listeners(_ table: String) -> [Listener] {
+        table.parts("\n").map { $0.parts(" ") }.filter { $0.count > 3 && $0[3] == "0A" }.compactMap { fields in
+            let (address, port) = fields[1].cut(at: ":")
+            let isIPv4 = address.count == 8 || address.hasPrefix("0000000000000000FFFF0000")
+            let isLoopback = isIPv4 ? address.hasSuffix("7F") : address == "00000000000000000000000001000000"
+            return Int64(port ?? "", radix: 16).map { Listener(port: $0, isLoopback: isLoopback) }
+        }
+    }
+}

@@ -1,0 +1,325 @@
+internal import Documents
+internal import KubernetesAPI
+internal import KubernetesClient
+
+extension Inquiry {
+    func pod(_ pod: Manifest) async -> Cause? {
+        let phase = pod.json.text("status.phase")
+        guard !pod.isReady, phase != "Succeeded" else { return nil }
+        guard pod.json.has("spec.nodeName") else { return await self.scheduling(of: pod) }
+        if phase == "Failed", let reason = pod.json.text("status.reason").nonEmpty {
+            return Cause(
+                pod,
+                "PodEnded",
+                message: "its node has ended it (\(reason))",
+                details: [pod.json.text("status.message")]
+            )
+        }
+        if phase != "Failed", let cause = await self.lostNode(of: pod) {
+            return Cause(pod, "NotReady", message: "its node is not ready", causes: [cause])
+        }
+        let statuses = pod.json.list("status.initContainerStatuses") + pod.json.list("status.containerStatuses")
+        for status in statuses where status["ready"] != true {
+            if let cause = await self.container(status, of: pod) { return cause }
+        }
+        let hasStarted = statuses.contains { $0.has("state.running") }
+        if !hasStarted,
+            let failure = await self.evidence.event(
+                "FailedMount",
+                "FailedAttachVolume",
+                "FailedCreatePodSandBox",
+                "NetworkNotReady",
+                about: pod
+            )
+        {
+            return await self.missingData(failure, of: pod)
+                ?? Cause(pod, "SetupFails", message: "its volumes or its network cannot be set up", details: [failure])
+        }
+        let waitsFor = pod.condition("Initialized")["status"] == "False" ? "Initialized" : "Ready"
+        return Cause(
+            pod,
+            "Starting",
+            message: "it is not ready yet, and nothing has failed",
+            details: [pod.condition(waitsFor).text("message")]
+        )
+    }
+
+    /// Returns the cause of a pod's node, if that is not ready.
+    func lostNode(of pod: Manifest) async -> Cause? {
+        await self.evidence.object("nodes", pod.json.text("spec.nodeName")).flatMap { $0.isReady ? nil : Self.node($0) }
+    }
+
+    /// Returns a command that changes the workload of a pod; nil if the pod or Job can only be made anew, or if
+    /// a file on its node defines it.
+    private func change(_ verb: [String], of pod: Manifest, _ arguments: String...) async -> [String]? {
+        guard pod.json[at: "metadata.annotations", key: CoreV1.Pod.mirrorAnnotation] == .none else { return nil }
+        let workload = await self.evidence.workload(of: pod)
+        guard ["Pod", "Job"].contains(workload.resource.kind) else { return verb + [workload.shortTitle] + arguments }
+        return verb == ["set", "image"] ? verb + [pod.shortTitle] + arguments : nil
+    }
+
+    // MARK: Scheduling
+
+    private func scheduling(of pod: Manifest) async -> Cause {
+        if let gate = pod.json.list("spec.schedulingGates").first {
+            return Cause(pod, "SchedulingGated", message: "it waits for the scheduling gate \(gate.text("name"))")
+        }
+        for name in pod.claimNames {
+            if await self.evidence.lacks("persistentvolumeclaims", name, in: pod.namespace) {
+                return Cause(
+                    pod,
+                    "ClaimMissing",
+                    message: "there is no PVC \(name)"
+                        + Self.guess(await self.evidence.similar("persistentvolumeclaims", to: name, in: pod.namespace))
+                )
+            }
+            if let claim = await self.evidence.object("persistentvolumeclaims", name, in: pod.namespace),
+                let cause = await self.cause(of: claim)
+            {
+                return Cause(pod, "Unschedulable", message: "it waits for a volume", causes: [cause])
+            }
+        }
+        guard let verdict = pod.condition("PodScheduled").text("message").cut(at: " preemption:").head.nonEmpty else {
+            return Cause(
+                pod,
+                "NotScheduled",
+                message: "the scheduler \(pod.json.text("spec.schedulerName")) has not looked at it; check that it runs"
+            )
+        }
+        // The scheduler gives a reason for every node. That of the nodes which came furthest is the one to mend.
+        if let name = verdict.between("Insufficient ", ",").map({ $0.hasSuffix(".") ? String($0.dropLast()) : $0 }) {
+            let amount = (try? CoreV1.Pod(json: pod.json.encoded)).flatMap { PodResources.requests(of: $0.spec)[name] }
+            let message =
+                "no node has room for its request of \(amount?.description ?? "some") \(name); "
+                + "ask for less, or add a node"
+            return Cause(
+                pod,
+                "NoRoom",
+                message: message,
+                details: [verdict],
+                fix: await self.change(["set", "resources"], of: pod, "--requests=\(name)=AMOUNT")
+            )
+        }
+        return await self.placement(of: pod, verdict: verdict)
+            ?? Cause(pod, "Unschedulable", message: "no node suits it", details: [verdict])
+    }
+
+    /// Returns the cause if labels or taints keep a pod off all nodes.
+    private func placement(of pod: Manifest, verdict: String) async -> Cause? {
+        guard let all = await self.evidence.list("nodes"), let spec = (try? CoreV1.Pod(json: pod.json.encoded))?.spec
+        else { return nil }
+        let nodes = all.filter { $0.json.hasLabels(spec.nodeSelector) }
+        if nodes.isEmpty, !all.isEmpty {
+            let labels = spec.nodeSelector.map { "\($0.key)=\($0.value)" }.sorted()
+            return Cause(
+                pod,
+                "NoMatchingNode",
+                message: "no node has the labels of its nodeSelector, \(labels.joined(separator: ","))",
+                fix: ["label", "node/NODE"] + labels
+            )
+        }
+        let barred = nodes.compactMap { node in
+            let taints = (try? CoreV1.Node(json: node.json.encoded))?.spec.taints ?? []
+            return taints.first { taint in
+                taint.effect != .preferNoSchedule && !spec.tolerations.contains { $0.tolerates(taint) }
+            }.map { (node: node, taint: $0) }
+        }
+        guard barred.count == nodes.count,
+            let (node, taint) = barred.first(where: { !$0.taint.key.hasPrefix("node-role.") }) ?? barred.first
+        else { return nil }
+        let name = "\(taint.key):\(taint.effect)"
+        let tainted = Cause(
+            node,
+            "Tainted",
+            message: "it has the taint \(name); give the pod a toleration, or remove the taint",
+            fix: ["taint", node.shortTitle, name + "-"]
+        )
+        // The taints of Kubernetes itself follow the node's state.
+        let cause = taint.key.hasPrefix("node.kubernetes.io/") ? Self.node(node) : tainted
+        return cause.map { Cause(pod, "Unschedulable", message: "no node takes it", details: [verdict], causes: [$0]) }
+    }
+
+    // MARK: Containers
+
+    private func container(_ status: JSONValue, of pod: Manifest) async -> Cause? {
+        let (name, waiting) = (status.text("name"), status.text("state.waiting.message"))
+        let spec =
+            (pod.json.list("spec.initContainers") + pod.json.list("spec.containers")).first { $0.text("name") == name }
+            ?? .null
+        switch status.text("state.waiting.reason") {
+        case "ErrImagePull", "ImagePullBackOff", "ErrImageNeverPull", "InvalidImageName":
+            let failure =
+                await self.evidence.event("Failed", about: pod, container: name, containing: "Failed to pull")
+                ?? waiting
+            return await self.image(spec.text("image"), of: name, in: pod, failure: failure)
+        case "CreateContainerConfigError", "CreateContainerError":
+            if let cause = await self.missingData(waiting, of: pod) { return cause }
+            return Cause(
+                pod,
+                "CannotStart",
+                message: "container \(name) cannot be created",
+                details: [waiting],
+                fix: await self.change(["edit"], of: pod)
+            )
+        // Such a container waits for its pod's volumes, however it ended before.
+        case "ContainerCreating", "PodInitializing": return nil
+        default: break
+        }
+        if status.has("state.running") {
+            let probe = status["started"] == true ? "Readiness" : "Startup"
+            if let cause = await self.probe(probe, of: name, in: pod) { return cause }
+        }
+        guard let end = status[at: "state.terminated"] ?? status[at: "lastState.terminated"] else { return nil }
+        return await self.exit(end, of: spec, in: pod, isPrevious: !status.has("state.terminated"))
+    }
+
+    private func exit(_ end: JSONValue, of spec: JSONValue, in pod: Manifest, isPrevious: Bool) async -> Cause? {
+        let (name, code) = (spec.text("name"), end["exitCode"]?.integer ?? 0)
+        guard code != 0 || pod.json.text("spec.restartPolicy") == "Always" else { return nil }
+        if end["reason"] == "OOMKilled" {
+            let limit = try? Quantity(spec.text("resources.limits.memory"))
+            let more = limit.map { Quantity(min($0.value, .max / 2) * 2, format: .binarySI).description } ?? "AMOUNT"
+            let message = "container \(name) ran out of memory" + (limit.map { " at its limit of \($0)" } ?? "")
+            return Cause(
+                pod,
+                "OOMKilled",
+                message: message,
+                fix: await self.change(["set", "resources"], of: pod, "-c", name, "--limits=memory=\(more)")
+            )
+        }
+        if ["StartError", "ContainerCannotRun"].contains(end.text("reason")) {
+            return Cause(
+                pod,
+                "CannotStart",
+                message: "the command of container \(name) cannot be started",
+                details: [end.text("message")],
+                fix: await self.change(["edit"], of: pod)
+            )
+        }
+        for probe in ["Liveness", "Startup"]
+        where await self.evidence.event(
+            "Killing",
+            about: pod,
+            container: name,
+            containing: "failed \(probe.lowercased()) probe"
+        ) != nil {
+            if let cause = await self.probe(probe, of: name, in: pod) { return cause }
+        }
+        let message =
+            code == 0
+            ? "container \(name) finishes, and is restarted; run it as a Job, or keep it in the foreground"
+            : "container \(name) last exited with code \(code)"
+        return Cause(
+            pod,
+            code == 0 ? "Finishes" : "Crashes",
+            message: message,
+            details: await self.evidence.lastLines(of: name, in: pod, isPrevious: isPrevious)
+        )
+    }
+
+    private func probe(_ kind: String, of container: String, in pod: Manifest) async -> Cause? {
+        guard
+            let failure = await self.evidence.event(
+                "Unhealthy",
+                about: pod,
+                container: container,
+                containing: "\(kind) probe"
+            )
+        else { return nil }
+        return Cause(
+            pod,
+            "\(kind)ProbeFails",
+            message: "container \(container) fails its \(kind.lowercased()) probe",
+            details: [failure],
+            fix: await self.change(["edit"], of: pod)
+        )
+    }
+
+    private func image(_ image: String, of container: String, in pod: Manifest, failure: String) async -> Cause {
+        for name in pod.json.list("spec.imagePullSecrets").map({ $0.text("name") })
+        where await self.evidence.lacks("secrets", name, in: pod.namespace) {
+            let fix = [
+                "create", "secret", "docker-registry", "--docker-server=REGISTRY", "--docker-username=USER",
+                "--docker-password=PASSWORD", "--", name,
+            ]
+            return Cause(
+                pod,
+                "SecretMissing",
+                message: "the image \(image) cannot be pulled, and there is no pull Secret \(name)",
+                details: [failure],
+                fix: fix
+            )
+        }
+        // Only the namespace's own images are suggested, since others can put any image on a node.
+        let running =
+            await self.evidence.list("pods", in: pod.namespace)?.filter(\.isReady).flatMap {
+                $0.json.list("spec.containers")
+            } ?? []
+        let similar = Spelling.similar(to: image, among: running.map { $0.text("image") }).first
+        let fix = await self.change(["set", "image"], of: pod, "\(container)=IMAGE")
+        return Cause(
+            pod,
+            "ImageNotPulled",
+            message: "the image \(image) cannot be pulled" + Self.guess(similar),
+            details: [failure],
+            fix: fix
+        )
+    }
+
+    /// Returns the cause if the kubelet's message is about a missing Secret, ConfigMap or key.
+    private func missingData(_ text: String, of pod: Manifest) async -> Cause? {
+        for (kind, generator) in [("Secret", ["secret", "generic"]), ("ConfigMap", ["configmap"])] {
+            let type = kind.lowercased()
+            if text.contains("\" not found"), let name = text.between("\(type) \"", "\"") {
+                guard await self.evidence.object(type + "s", name, in: pod.namespace) == nil else { return nil }
+                let guess = Self.guess(await self.evidence.similar(type + "s", to: name, in: pod.namespace))
+                return Cause(
+                    pod,
+                    kind + "Missing",
+                    message: "there is no \(kind) \(name)\(guess)",
+                    fix: ["create"] + generator + ["--from-literal=KEY=VALUE", "--", name]
+                )
+            }
+            if let key = text.between("couldn't find key ", " "),
+                let name = text.cut(at: " in \(kind) ").tail?.parts("/").last
+            {
+                let patch: JSONValue = [kind == "Secret" ? "stringData" : "data": [key: "VALUE"]]
+                return Cause(
+                    pod,
+                    "KeyMissing",
+                    message: "the \(kind) \(name) has no key \(key)",
+                    fix: ["patch", "\(type)/\(name)", "-p", patch.text]
+                )
+            }
+        }
+        return nil
+    }
+
+    static func guess(_ name: String?) -> String { name.map { " (did you mean \($0)?)" } ?? "" }
+}
+
+extension Manifest {
+    /// The PVCs of a pod.
+    var claimNames: [String] {
+        self.json.list("spec.volumes").compactMap {
+            $0.has("ephemeral") ? "\(self.name)-\($0.text("name"))" : $0[at: "persistentVolumeClaim.claimName"]?.string
+        }
+    }
+
+    /// The ports that a pod's containers declare.
+    var containerPorts: [JSONValue] {
+        (self.json.list("spec.containers") + self.json.list("spec.initContainers")).flatMap { $0.list("ports") }
+    }
+
+    /// Returns the number of a pod's port that is given by its number or name; nil for an unknown name.
+    func portNumber(_ port: JSONValue?) -> Int64? {
+        port?.integer ?? self.containerPorts.first { $0["name"] == port }?["containerPort"]?.integer
+    }
+}
+
+extension JSONValue {
+    func hasLabels(_ wanted: [String: String], at path: String = "metadata.labels") -> Bool {
+        let labels = self[at: path]
+        return wanted.allSatisfy { labels?[$0.key]?.string == $0.value }
+    }
+}

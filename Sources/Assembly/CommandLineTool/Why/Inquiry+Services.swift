@@ -1,0 +1,217 @@
+internal import Documents
+internal import KubernetesClient
+
+extension Inquiry {
+    /// - Parameter port: the only port to examine; nil for all, and for the Service's external address.
+    func service(_ service: Manifest, port: JSONValue? = .none) async -> Cause? {
+        guard service.json.text("spec.type") != "ExternalName" else { return nil }
+        guard service.json.has("spec.selector") else {
+            guard await self.slices(of: service)?.allSatisfy({ $0.json.list("endpoints").isEmpty }) == true else {
+                return nil
+            }
+            return Cause(
+                service,
+                "NoEndpoints",
+                message: "it has neither a selector nor endpoints",
+                fix: ["set", "selector", service.shortTitle, "KEY=VALUE"]
+            )
+        }
+        guard let pods = await self.backends(of: service) else { return nil }
+        guard !pods.isEmpty else { return await self.emptySelection(of: service) }
+        let ready = pods.filter { $0.isReady || service.json[at: "spec.publishNotReadyAddresses"] == true }
+        guard !ready.isEmpty else {
+            return Cause(service, "NoReadyPods", message: "none of its pods is ready", causes: await self.pods(pods))
+        }
+        for (place, entry) in service.json.list("spec.ports").enumerated() where port ?? entry == entry {
+            if let cause = await self.target(of: entry, at: place, service: service, pods: ready) { return cause }
+        }
+        guard port == .none, service.json.text("spec.type") == "LoadBalancer",
+            service.json.list("status.loadBalancer.ingress").isEmpty
+        else { return nil }
+        return Cause(
+            service,
+            "NoAddress",
+            message: "no load balancer has given it an address",
+            details: [await self.evidence.event(about: service) ?? ""]
+        )
+    }
+
+    func slices(of service: Manifest) async -> [Manifest]? {
+        await self.evidence.list("endpointslices", in: service.namespace)?.filter {
+            $0.json.hasLabels(["kubernetes.io/service-name": service.name])
+        }
+    }
+
+    /// Returns the active pods that a Service selects; nil if they cannot be read.
+    func backends(of service: Manifest) async -> [Manifest]? {
+        let selector = service.json.labels("spec.selector")
+        return await self.evidence.list("pods", in: service.namespace)?.filter {
+            !selector.isEmpty && $0.json.hasLabels(selector) && $0.isActive
+        }
+    }
+
+    private func emptySelection(of service: Manifest) async -> Cause {
+        let selector = service.json.labels("spec.selector")
+        for type in ["deployments", "statefulsets", "daemonsets"] {
+            guard
+                let owner = await self.evidence.list(type, in: service.namespace)?.first(where: {
+                    $0.json.hasLabels(selector, at: "spec.template.metadata.labels")
+                })
+            else { continue }
+            let idle = Cause(
+                owner,
+                "ScaledToZero",
+                message: "it wants no pods",
+                fix: type == "daemonsets" ? nil : ["scale", owner.shortTitle, "--replicas=1"]
+            )
+            return Cause(service, "NoPods", message: "it has no pods", causes: [await self.cause(of: owner) ?? idle])
+        }
+        let wanted = selector.map { "\($0.key)=\($0.value)" }.sorted()
+        let corrections = (await self.evidence.list("pods", in: service.namespace) ?? []).lazy.map { pod in
+            let labels = pod.json.labels().map { "\($0.key)=\($0.value)" }.sorted()
+            return wanted.compactMap { labels.contains($0) ? $0 : Spelling.similar(to: $0, among: labels).first }
+        }
+        let similar = corrections.first { $0.count == wanted.count && $0 != wanted }?.joined(separator: ",")
+        let message = "no pod has the labels of its selector, \(wanted.joined(separator: ","))" + Self.guess(similar)
+        return Cause(
+            service,
+            "SelectorMatchesNothing",
+            message: message,
+            fix: ["set", "selector", service.shortTitle, "KEY=VALUE"]
+        )
+    }
+
+    private func target(of entry: JSONValue, at place: Int, service: Manifest, pods: [Manifest]) async -> Cause? {
+        let (target, pointer) = (entry["targetPort"], "/spec/ports/\(place)/targetPort")
+        guard let pod = pods.first(where: { $0.portNumber(target) != nil }), let number = pod.portNumber(target) else {
+            let declared = pods[0].containerPorts
+            let fix = service.setting(pointer, to: declared.count == 1 ? declared[0]["containerPort"] ?? .null : "PORT")
+            return Cause(
+                service,
+                "WrongTargetPort",
+                message: "its pods have no port named \(target?.plainText ?? "")",
+                fix: fix
+            )
+        }
+        let isDeclared = pod.containerPorts.contains { $0["containerPort"]?.integer == number }
+        // The clients of a headless Service connect to the pods directly, at any port.
+        guard entry["protocol"] == "TCP", service.json.text("spec.clusterIP") != "None", self.isThorough || !isDeclared,
+            let (cause, open) = await self.closed(port: number, of: pod)
+        else { return nil }
+        guard !open.isEmpty else {
+            return Cause(service, "Refused", message: "its pods refuse connections", causes: [cause])
+        }
+        let message =
+            "its targetPort is \(number), but \(pod.title) listens on "
+            + open.map(\.description).joined(separator: ", ")
+        return Cause(
+            service,
+            "WrongTargetPort",
+            message: message,
+            fix: service.setting(pointer, to: open.count == 1 ? .integer(open[0]) : "PORT")
+        )
+    }
+
+    /// Returns the cause if a pod is known not to accept connections at a TCP port, and the ports that might be meant.
+    func closed(port: Int64, of pod: Manifest) async -> (cause: Cause, open: [Int64])? {
+        guard let listeners = await self.evidence.listeners(in: pod) else { return nil }
+        let open = Set(listeners.filter { !$0.isLoopback }.map(\.port))
+        guard !open.contains(port) else { return nil }
+        guard listeners.contains(where: { $0.port == port }) else {
+            return (Cause(pod, "NobodyListens", message: "nothing listens on its port \(port)"), open.sorted())
+        }
+        return (
+            Cause(
+                pod,
+                "ListensOnLoopback",
+                message: "it listens on port \(port) of localhost only; make it listen on 0.0.0.0"
+            ), []
+        )
+    }
+
+    func ingress(_ ingress: Manifest) async -> Cause? {
+        let (namespace, edit) = (ingress.namespace, ["edit", ingress.shortTitle])
+        let paths = ingress.json.list("spec.rules").flatMap { $0.list("http.paths") }
+        var (causes, known) = ([Cause](), Set<JSONValue>())
+        for backend in ([ingress.json[at: "spec.defaultBackend"]] + paths.map { $0["backend"] }).compactMap({
+            $0?["service"]
+        }) where known.insert(backend).inserted {
+            let (name, wanted) = (backend.text("name"), backend.members("port").first?.value.plainText ?? "")
+            if await self.evidence.lacks("services", name, in: namespace) {
+                return Cause(
+                    ingress,
+                    "ServiceMissing",
+                    message: "there is no Service \(name)"
+                        + Self.guess(await self.evidence.similar("services", to: name, in: namespace)),
+                    fix: edit
+                )
+            }
+            guard let service = await self.evidence.object("services", name, in: namespace),
+                service.json.text("spec.type") != "ExternalName"
+            else { continue }
+            guard let port = service.servicePort(wanted) else {
+                return Cause(
+                    ingress,
+                    "ServicePortMissing",
+                    message: "\(service.title) has \(service.lack(ofPort: wanted))",
+                    fix: edit
+                )
+            }
+            if let cause = await self.service(service, port: port) { causes.append(cause) }
+        }
+        if let chain = Self.chain(ingress, "BackendUnwell", message: "a backend does not answer", to: causes) {
+            return chain
+        }
+        for name in ingress.json.list("spec.tls").compactMap({ $0["secretName"]?.string })
+        where await self.evidence.lacks("secrets", name, in: namespace) {
+            return Cause(
+                ingress,
+                "SecretMissing",
+                message: "there is no Secret \(name) with its certificate",
+                fix: ["create", "secret", "tls", "--cert=FILE", "--key=FILE", "--", name]
+            )
+        }
+        guard ingress.json.list("status.loadBalancer.ingress").isEmpty else {
+            guard let warning = await self.evidence.event(about: ingress) else { return nil }
+            return Cause(
+                ingress,
+                "Warned",
+                message: "its controller has lately warned about it",
+                details: [warning],
+                fix: edit
+            )
+        }
+        if let name = ingress.json[at: "spec.ingressClassName"]?.string,
+            await self.evidence.lacks("ingressclasses", name)
+        {
+            let other = await self.evidence.list("ingressclasses")?.first?.name
+            return Cause(
+                ingress,
+                "IngressClassMissing",
+                message: "there is no IngressClass \(name)",
+                fix: other.map { ingress.setting("/spec/ingressClassName", to: .string($0)) }
+            )
+        }
+        return Cause(
+            ingress,
+            "NoAddress",
+            message: "no ingress controller has given it an address",
+            details: [await self.evidence.event(about: ingress) ?? ""]
+        )
+    }
+}
+
+extension Manifest {
+    /// Returns a Service's port of a number or name.
+    func servicePort(_ wanted: String, transport: String = "TCP") -> JSONValue? {
+        self.json.list("spec.ports").first {
+            $0.text("protocol") == transport && ($0["port"]?.plainText == wanted || $0.text("name") == wanted)
+        }
+    }
+
+    /// Words that a Service lacks a port: "no port 81; it has 80/TCP".
+    func lack(ofPort wanted: String) -> String {
+        let ports = self.json.list("spec.ports").map { "\($0["port"]?.plainText ?? "")/\($0.text("protocol"))" }
+        return "no port \(wanted); it has \(ports.joined(separator: ", ").nonEmpty ?? "none")"
+    }
+}

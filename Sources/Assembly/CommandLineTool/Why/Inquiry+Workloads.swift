@@ -1,0 +1,148 @@
+internal import Documents
+
+extension Inquiry {
+    func workload(_ workload: Manifest) async -> Cause? {
+        func number(_ paths: String...) -> Int64 { paths.compactMap { workload.json[at: $0]?.integer }.first ?? 0 }
+        let (wanted, ready) = (
+            number("spec.replicas", "status.desiredNumberScheduled"),
+            number("status.readyReplicas", "status.numberReady")
+        )
+        let message = "\(ready) of \(wanted) pods are ready"
+        guard workload.resource.kind == "Deployment" else {
+            guard ready < wanted else { return nil }
+            return Cause(
+                workload,
+                "PodsNotReady",
+                message: message,
+                causes: await self.shortfall(of: workload, wanted: wanted)
+            )
+        }
+        let isRollingOut = number("status.updatedReplicas") < max(wanted, number("status.replicas"))
+        guard ready < wanted || isRollingOut else { return nil }
+        if isRollingOut, workload.json[at: "spec.paused"] == true {
+            return Cause(
+                workload,
+                "Paused",
+                message: "its rollout is paused",
+                fix: ["rollout", "resume", workload.shortTitle]
+            )
+        }
+        let sets = await self.causes(of: self.evidence.dependents("replicasets", of: workload))
+        let causes = sets.flatMap { $0.causes.isEmpty ? [$0] : $0.causes }
+        return Cause(
+            workload,
+            "PodsNotReady",
+            message: ready < wanted ? message : "its rollout has not finished",
+            causes: causes
+        )
+    }
+
+    func job(_ job: Manifest) async -> Cause? {
+        let failure = job.condition("Failed")
+        if failure["status"] == "True" {
+            return Cause(
+                job,
+                "JobFailed",
+                message: "it has failed",
+                details: [failure.text("message")],
+                causes: await self.pods(self.evidence.dependents("pods", of: job))
+            )
+        }
+        guard job.condition("Complete")["status"] != "True", job.json[at: "spec.suspend"] != true else { return nil }
+        return Self.chain(
+            job,
+            "PodsNotReady",
+            message: "its pods do not run",
+            to: await self.shortfall(of: job, wanted: 1)
+        )
+    }
+
+    func cronJob(_ cronJob: Manifest) async -> Cause? {
+        let jobs = await self.evidence.dependents("jobs", of: cronJob).sorted {
+            $0.json.text("metadata.creationTimestamp") < $1.json.text("metadata.creationTimestamp")
+        }
+        return Self.chain(
+            cronJob,
+            "Unwell",
+            message: "its latest Job is unwell",
+            to: await self.causes(of: jobs.suffix(1))
+        )
+    }
+
+    /// Returns the causes of the pods that are not ready, with one pod for all that have the same reasons.
+    func pods(_ pods: [Manifest]) async -> [Cause] {
+        var known: Set<[String]> = []
+        let unready = pods.filter { !$0.isReady && $0.json.text("status.phase") != "Succeeded" }
+        return await self.causes(of: unready.prefix(Self.podsMax)).filter {
+            known.insert($0.roots.map(\.reason)).inserted
+        }
+    }
+
+    /// Explains why a workload has fewer ready pods than it wants.
+    private func shortfall(of owner: Manifest, wanted: Int64) async -> [Cause] {
+        let all = await self.evidence.dependents("pods", of: owner)
+        let active = all.filter(\.isActive)
+        guard active.count < wanted, let refusal = await self.evidence.event("FailedCreate", about: owner) else {
+            return await self.pods(active.isEmpty ? all : active)
+        }
+        return await [self.refusal(refusal, of: owner)] + self.pods(active)
+    }
+
+    /// Explains the API server's refusal of a workload's pod.
+    private func refusal(_ text: String, of owner: Manifest) async -> Cause {
+        var (reason, why, fix, causes) = ("PodsRefused", "the API server refuses its pods", [String]?.none, [Cause]())
+        if let quota = text.between("exceeded quota: ", ",") {
+            (reason, why, fix) = (
+                "QuotaExceeded", "another pod would exceed the quota \(quota)", ["edit", "resourcequota/" + quota]
+            )
+        } else if let quota = text.between("failed quota: ", ":") {
+            (reason, why) = ("QuotaNeedsResources", "the quota \(quota) admits only pods with requests or limits")
+            fix = [
+                "set", "resources", await self.evidence.workload(of: owner).shortTitle,
+                "--limits=cpu=AMOUNT,memory=AMOUNT",
+            ]
+        } else if let account = text.between("serviceaccount \"", "\" not found") {
+            (reason, why, fix) = (
+                "ServiceAccountMissing", "there is no service account \(account)",
+                ["create", "serviceaccount", "--", account]
+            )
+        } else if text.contains("violates PodSecurity") {
+            (reason, why) = ("PodSecurity", "its pods break the namespace's Pod Security level")
+            fix = ["edit", await self.evidence.workload(of: owner).shortTitle]
+        } else if let name = text.between("failed calling webhook \"", "\"") {
+            (reason, why, causes) = (
+                "WebhookFails", "its pods cannot be admitted, since the webhook \(name) fails", await self.webhook(name)
+            )
+        }
+        return Cause(owner, reason, message: why, details: [text], fix: fix, causes: causes)
+    }
+
+    private func webhook(_ name: String) async -> [Cause] {
+        for type in ["mutatingwebhookconfigurations", "validatingwebhookconfigurations"] where self.followsWebhooks {
+            for configuration in await self.evidence.list(type) ?? [] {
+                guard
+                    let target = configuration.json.list("webhooks").first(where: { $0.text("name") == name })?[
+                        at: "clientConfig.service"
+                    ]
+                else { continue }
+                let (namespace, service) = (target.text("namespace"), target.text("name"))
+                if let found = await self.evidence.object("services", service, in: namespace) {
+                    // The Service may be waiting for pods that this very webhook refuses.
+                    return await Inquiry(evidence: self.evidence, followsWebhooks: false).causes(of: [found])
+                }
+                guard await self.evidence.lacks("services", service, in: namespace) else { return [] }
+                let message =
+                    "its Service \(namespace)/\(service) does not exist; install that again, or correct the webhook"
+                return [
+                    Cause(
+                        configuration,
+                        "WebhookServiceMissing",
+                        message: message,
+                        fix: ["edit", configuration.shortTitle]
+                    )
+                ]
+            }
+        }
+        return []
+    }
+}

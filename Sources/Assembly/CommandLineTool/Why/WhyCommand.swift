@@ -1,0 +1,118 @@
+internal import ArgumentParser
+internal import Documents
+
+/// `mctl why [TYPE/NAME]` and `mctl why connect POD TARGET:PORT`.
+struct WhyCommand: SessionCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "why",
+        abstract: "Explain what is wrong with objects, and how to mend it.",
+        discussion: """
+            Examples:
+
+              mctl why                          All that is unwell in the namespace.
+              mctl why deployment/web           The causes, down to the thing to change.
+              mctl why connect pod/a svc/b:80   Check DNS, endpoints, policies and the port.
+
+            It changes nothing. The exit status is 2 if something is wrong.
+            """
+    )
+
+    enum Format: String, CaseIterable, ExpressibleByArgument { case json }
+
+    @OptionGroup(title: "Connection") var global: GlobalOptions
+    @Argument(help: "TYPE [NAME ...], TYPE/NAME ..., or connect POD TARGET:PORT[/udp]") var targets: [String] = []
+    @Flag(name: [.customShort("A"), .long], help: "Without arguments, examine all namespaces.") var allNamespaces =
+        false
+    @Flag(inversion: .prefixedNo, help: "Run cat in pods to see on which ports they listen.") var probe = true
+    @Option(name: .shortAndLong, help: "Output format.") var output: Format?
+
+    func run(_ session: Session) async throws {
+        guard !self.allNamespaces || self.targets.isEmpty else {
+            throw CommandError.usage("--all-namespaces takes no arguments", of: "why")
+        }
+        let inquiry = Inquiry(evidence: try await Evidence(session, probes: self.probe))
+        let (causes, verdict) =
+            try await self.targets.first == "connect" ? self.connection(inquiry) : self.objects(inquiry)
+        let gaps = inquiry.evidence.gaps.distinct
+        guard !causes.isEmpty || !inquiry.evidence.isEmpty else {
+            throw CommandError("could not read \(gaps.joined(separator: ", "))")
+        }
+        if self.output == .json {
+            session.terminal.write(lines: [
+                ObjectPrinter.indented([
+                    "causes": .array(causes.map { $0.json(program: self.program) }), "unread": JSONValue(strings: gaps),
+                ])
+            ])
+        } else {
+            let texts = causes.map { $0.lines(in: self.allNamespaces ? nil : session.namespace, program: self.program) }
+            session.terminal.write(
+                lines: causes.isEmpty
+                    ? [Cause.clean(verdict) + (gaps.isEmpty ? "." : ", as far as could be read.")]
+                    : Array(texts.joined(separator: [""]))
+            )
+            if !gaps.isEmpty {
+                session.terminal.writeError("Warning: could not read \(gaps.joined(separator: ", "))\n")
+            }
+        }
+        guard causes.isEmpty else { throw ExitCode(2) }
+    }
+
+    /// The start of a suggested command, which must reach the same cluster.
+    private var program: [String] {
+        let flags = [
+            ("kubeconfig", self.global.kubeconfig), ("context", self.global.context), ("cluster", self.global.cluster),
+            ("user", self.global.user.last), ("server", self.global.server),
+        ]
+        return [MctlCommand.name] + flags.compactMap { name, value in value.map { "--\(name)=\($0)" } }
+    }
+
+    /// Returns the causes, and the sentence for when there are none.
+    private func objects(_ inquiry: Inquiry) async throws -> ([Cause], verdict: String) {
+        let (evidence, session) = (inquiry.evidence, inquiry.evidence.session)
+        guard self.targets.isEmpty else {
+            var objects: [Manifest] = []
+            try await ObjectSelection(arguments: self.targets, listsByDefault: true).forEach(session) {
+                objects.append($0)
+            }
+            return (
+                await inquiry.causes(of: objects),
+                "Nothing is wrong with \(objects.count == 1 ? objects[0].shortTitle : "\(objects.count) objects")"
+            )
+        }
+        var causes = await inquiry.causes(of: evidence.list("nodes") ?? [])
+        guard self.allNamespaces else {
+            guard await !evidence.lacks("namespaces", session.namespace) else {
+                throw CommandError("there is no namespace \(session.namespace)")
+            }
+            return (
+                causes + (await inquiry.survey(session.namespace)),
+                "Nothing is wrong in the namespace \(session.namespace)"
+            )
+        }
+        causes += await inquiry.causes(of: evidence.list("apiservices") ?? [])
+        for namespace in await evidence.list("namespaces") ?? [] {
+            causes += await namespace.isBeingDeleted ? inquiry.causes(of: [namespace]) : inquiry.survey(namespace.name)
+        }
+        return (causes, "Nothing is wrong in the cluster")
+    }
+
+    private func connection(_ inquiry: Inquiry) async throws -> ([Cause], verdict: String) {
+        let usage = CommandError.usage("expected POD TARGET:PORT[/udp], such as pod/a svc/b:80", of: "why")
+        guard self.targets.count == 3, let target = self.targets.last, let colon = target.lastIndex(of: ":") else {
+            throw usage
+        }
+        let (port, transport) = String(target[colon...].dropFirst()).cut(at: "/")
+        guard !port.isEmpty, Int(port).map((1...65_535).contains) ?? true,
+            ["TCP", "UDP"].contains(transport?.uppercased() ?? "TCP")
+        else { throw usage }
+        let source = try await ConnectionInquiry.pod(self.targets[1], inquiry.evidence.session)
+        let connection = ConnectionInquiry(
+            inquiry: inquiry,
+            source: source,
+            port: port,
+            transport: transport?.uppercased() ?? "TCP"
+        )
+        let cause = try await connection.cause(to: String(target[..<colon].trimmingPrefix("[").prefix { $0 != "]" }))
+        return (cause.map { [$0] } ?? [], "No object of the cluster keeps \(source.title) from \(target)")
+    }
+}

@@ -1,0 +1,91 @@
+# shellcheck shell=bash
+# object KIND NAME CONTENT [METADATA], and deployment NAME CONTAINER [POD [METADATA]], print manifests.
+object() { printf -- '---\n{apiVersion: %s, kind: %s, metadata: {name: %s, %s}, %s}\n' ${1%/*} ${1##*/} $2 "$4" "$3"; }
+deployment() {
+    object apps/v1/Deployment $1 "spec: {selector: {matchLabels: {d: $1}}, template: {metadata: {labels: {d: $1}},
+        spec: {terminationGracePeriodSeconds: 1, containers: [{name: c, image: '$IMAGE', $2}], $3}}}" "$4"
+}
+service() { object v1/Service $1 "spec: {selector: {$2}, ports: [{port: 80, targetPort: $3}]}"; }
+ingress() {
+    object networking.k8s.io/v1/Ingress $1 "spec: {ingressClassName: none, defaultBackend: {service: {name: $2, port: {number: $3}}}}"
+}
+{
+    for name in limited hooked leaving; do object v1/Namespace $name; done
+    object v1/Namespace strict '' 'labels: {pod-security.kubernetes.io/enforce: restricted}'
+    object v1/ResourceQuota few 'spec: {hard: {pods: 0}}' 'namespace: limited'
+    object v1/ConfigMap held '' 'namespace: leaving, finalizers: [example.com/hold]'
+    object v1/ConfigMap settings
+    object v1/PersistentVolumeClaim data 'spec: {storageClassName: fast, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Mi}}}'
+    object v1/Node gone 'spec: {taints: [{key: gpu, effect: NoSchedule}]}' 'labels: {gpu: large}'
+    object admissionregistration.k8s.io/v1/ValidatingWebhookConfiguration dead 'webhooks: [{name: dead.example.com,
+        admissionReviewVersions: [v1], sideEffects: None, clientConfig: {service: {namespace: default, name: nobody}},
+        namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: hooked}},
+        rules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [pods]}]}]'
+} | k create -f - >/dev/null
+refuses() { k run trial -n $1 --image $IMAGE --dry-run=server | grep "$2"; }
+until_true refuses limited 'exceeded quota'; until_true refuses hooked webhook
+k delete namespace leaving --wait=false >/dev/null
+{
+    IMAGE=martlet.local/helo:1 deployment image 'imagePullPolicy: Never'
+    deployment large 'resources: {requests: {cpu: 9000}}'
+    deployment tainted '' 'nodeSelector: {gpu: large}'
+    deployment nowhere '' 'nodeSelector: {zone: moon}'
+    deployment secret 'envFrom: [{secretRef: {name: login}}]'
+    deployment volume 'volumeMounts: [{name: v, mountPath: /v}]' 'volumes: [{name: v, configMap: {name: files}}]'
+    deployment key 'env: [{name: A, valueFrom: {configMapKeyRef: {name: settings, key: a}}}]'
+    deployment unready 'readinessProbe: {httpGet: {port: 8080, path: /missing}, periodSeconds: 2}'
+    deployment killed 'startupProbe: {tcpSocket: {port: 1}, periodSeconds: 1, failureThreshold: 1}'
+    deployment crash 'command: [sh, -c, "echo no database; exit 3"]'
+    deployment command 'command: [missing]'
+    deployment hungry 'command: [sh, -c, "x=x; while :; do x=$x$x; done"], resources: {limits: {memory: 16Mi}}'
+    deployment class '' 'volumes: [{name: v, persistentVolumeClaim: {claimName: data}}]'
+    deployment claim '' 'volumes: [{name: v, persistentVolumeClaim: {claimName: date}}]'
+    deployment account '' 'serviceAccountName: robot'
+    deployment local 'command: [httpd, -f, -p, "127.0.0.1:8080"]'
+    for name in limited hooked strict; do deployment $name '' '' "namespace: $name"; done
+    service typo 'app: helo' 8080; service port 'app: hello' 80; service named 'app: hello' nameless; service local 'd: local' 8080
+    ingress chain typo 80; ingress service helo 80; ingress port hello 81; ingress class hello 80
+} | k create -f - >/dev/null
+sort > $D/expected <<'TEXT'
+deployment/image ImageNotPulled
+deployment/large NoRoom
+deployment/tainted Tainted
+deployment/nowhere NoMatchingNode
+deployment/secret SecretMissing
+deployment/volume ConfigMapMissing
+deployment/key KeyMissing
+deployment/unready ReadinessProbeFails
+deployment/killed StartupProbeFails
+deployment/crash Crashes
+deployment/command CannotStart
+deployment/hungry OOMKilled
+deployment/class StorageClassMissing
+deployment/claim ClaimMissing
+deployment/account ServiceAccountMissing
+deployment/limited QuotaExceeded
+deployment/hooked WebhookServiceMissing
+deployment/strict PodSecurity
+persistentvolumeclaim/data StorageClassMissing
+service/typo SelectorMatchesNothing
+service/port WrongTargetPort
+service/named WrongTargetPort
+service/local ListensOnLoopback
+ingress/chain SelectorMatchesNothing
+ingress/service ServiceMissing
+ingress/port ServicePortMissing
+ingress/class IngressClassMissing
+namespace/leaving Finalizer
+node/gone NodeNotReady
+TEXT
+causes_agree() {
+    mctl why -A -o json | jq -r '.causes[] | "\(.object) \(recurse(.causes[]) | select(.causes == []).reason)"' | sort | diff $D/expected -
+}
+echo "== wrong causes"; eventually causes_agree
+echo "== healthy"; mctl why deploy/hello svc/hello; echo $?
+echo "== chain"; mctl why ingress/chain; echo $?
+echo "== without rights"; mctl why --as nobody | cut -d , -f 1
+echo "== not mended"
+mended=(deploy/{image,secret,key} svc/{typo,port})
+mend "${mended[@]}" ns/leaving
+eventually mctl why "${mended[@]}" | grep -v '^Nothing is wrong'
+k wait ns/leaving --for delete --timeout 2m >/dev/null || echo "the namespace stays"
