@@ -20,13 +20,14 @@ extension StrategicMerge {
         }
         var (changes, result) = try Self.carryOutDirectives(patch, original: original, mergeKey: mergeKey)
         var places = Self.places(of: result) { $0[mergeKey] }
+        let isNew = original.isEmpty || patch.contains { $0[Self.patchDirective] == "replace" }
         var repeats: [Int: Int] = [:]
         for (index, change) in changes.enumerated() {
             guard let object = change.object, let key = object[mergeKey] else {
                 throw StatusError(.unset, "map: \(change.goText) does not contain declared merge key: \(mergeKey)")
             }
             // A new list is taken as it is, even with duplicate keys.
-            let place = original.isEmpty ? nil : places[key]
+            let place = isNew ? nil : places[key]
             // Repeats are limited because each merge costs time in proportion to the element's size.
             if let place {
                 repeats[place, default: 0] += 1
