@@ -29,9 +29,9 @@ install -D -m 644 "$here/network-manager.conf" "$usr/lib/NetworkManager/conf.d/m
 for name in martlet mctl; do
     "$usr/bin/$name" --experimental-dump-help | jq -rf "$here/manual.jq" | gzip -9n > "$usr/share/man/man1/$name.1.gz"
     [ $name = mctl ] && completion=completion || completion=--generate-completion-script
-    "$usr/bin/$name" $completion bash > "$usr/share/bash-completion/completions/$name"
-    "$usr/bin/$name" $completion zsh > "$usr/share/zsh/vendor-completions/_$name"
-    "$usr/bin/$name" $completion fish > "$usr/share/fish/vendor_completions.d/$name.fish"
+    "$usr/bin/$name" "$completion" bash > "$usr/share/bash-completion/completions/$name"
+    "$usr/bin/$name" "$completion" zsh > "$usr/share/zsh/vendor-completions/_$name"
+    "$usr/bin/$name" "$completion" fish > "$usr/share/fish/vendor_completions.d/$name.fish"
 done
 
 mkdir -p "$usr/share/martlet"

@@ -24,6 +24,7 @@ measure() {
         echo $(((${EPOCHREALTIME/./} - start) / 1000)) $(($(cat $D/memory) / 1024))
     done | sort -n | head -n 1
 }
+# shellcheck disable=SC2183 # Each measurement has two words.
 row() { local name=$1; shift; printf '%-30s %6s ms %4s MiB %6s ms %4s MiB\n' "$name" $(measure $mctl "$@") $(measure $kubectl "$@"); }
 
 printf '%-30s %18s %18s\n' '' mctl kubectl

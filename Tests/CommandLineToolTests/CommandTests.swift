@@ -104,7 +104,7 @@ struct CommandTests {
 
     @Test func labelsKeepTheirValuesUnlessTold() async throws {
         var widget: JSONObject = ["apiVersion": "example.org/v1", "kind": "Widget"]
-        widget["metadata"] = ["name": "one", "labels": ["a": "b"]]
+        widget["metadata"] = ["name": "one", "namespace": "default", "labels": ["a": "b"]]
         self.server.add("/apis/example.org/v1", "widgets/one", .object(widget))
         let message = try await self.run(LabelCommand.self, "widget", "one", "a=c")
         #expect(message == "error: 'a' already has a value (b), and --overwrite is false")

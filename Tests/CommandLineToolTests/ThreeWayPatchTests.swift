@@ -67,6 +67,6 @@ import Testing
             #"{"metadata":{"finalizers":["mine"]}}"#,
             #"{"metadata":{"finalizers":["new"]}}"#
         )
-        #expect(merged == ["metadata": ["finalizers": ["server", "new"]]])
+        #expect(merged == ["metadata": ["finalizers": ["new", "server"]]])
     }
 }

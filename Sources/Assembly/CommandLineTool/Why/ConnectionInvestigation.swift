@@ -3,20 +3,21 @@ internal import Documents
 internal import KubernetesAPI
 
 /// Follows a connection from a pod through DNS, a Service and the NetworkPolicies to the port at its other end.
-struct ConnectionInquiry {
-    let inquiry: Inquiry
+struct ConnectionInvestigation {
+    let investigation: Investigation
     let source: Manifest
     /// The port's number or name.
     let port: String
     /// `TCP` or `UDP`.
     let transport: String
 
-    private var evidence: Evidence { self.inquiry.evidence }
+    private var evidence: Evidence { self.investigation.evidence }
 
     /// Returns what stops a connection to `svc/NAME`, `pod/NAME`, a Service's DNS name or an address, if anything.
     func cause(to target: String) async throws -> Cause? {
         guard self.source.isActive, self.source.json.has("status.podIP") else {
-            return await self.inquiry.cause(of: self.source) ?? Cause(self.source, "PodEnded", message: "it has ended")
+            return await self.investigation.cause(of: self.source)
+                ?? Cause(self.source, "PodEnded", message: "it has ended")
         }
         if let address = IPAddress(target) { return try await self.cause(to: address) }
         guard case (let type, let name?) = target.cut(at: "/") else { return try await self.cause(toName: target) }
@@ -70,7 +71,12 @@ struct ConnectionInquiry {
             namespaceLabels: await self.labels(of: "kube-system"),
             addresses: await self.dnsAddresses()
         )
-        let lookup = ConnectionInquiry(inquiry: self.inquiry, source: self.source, port: "53", transport: "UDP")
+        let lookup = ConnectionInvestigation(
+            investigation: self.investigation,
+            source: self.source,
+            port: "53",
+            transport: "UDP"
+        )
         if policy != "None",
             var cause = await lookup.policy(to: dns, named: "the cluster's DNS", port: 53, portNames: ["dns"])
         {
@@ -91,7 +97,7 @@ struct ConnectionInquiry {
         return Cause(
             self.source,
             "NameUnknown",
-            message: "no Service has the DNS name \(host)" + Inquiry.guess(elsewhere ?? typo)
+            message: "no Service has the DNS name \(host)" + Investigation.guess(elsewhere ?? typo)
         )
     }
 
@@ -101,7 +107,7 @@ struct ConnectionInquiry {
                 "\(service.title) is an alias of \(service.json.text("spec.externalName")): ask about that"
             )
         }
-        let pods = await self.inquiry.backends(of: service)?.filter(\.isReady) ?? []
+        let pods = await self.investigation.backends(of: service)?.filter(\.isReady) ?? []
         if service.json.text("spec.clusterIP") == "None", let pod = pods.first {
             return try await self.cause(toPod: pod)
         }
@@ -112,14 +118,14 @@ struct ConnectionInquiry {
                 message: "it has \(service.lack(ofPort: "\(self.port)/\(self.transport)"))"
             )
         }
-        if let cause = await self.inquiry.service(service, port: entry) { return cause }
+        if let cause = await self.investigation.service(service, port: entry) { return cause }
         for pod in pods {
             if let number = pod.portNumber(entry["targetPort"]), let cause = await self.policy(to: pod, port: number) {
                 return cause
             }
         }
         guard pods.isEmpty else { return nil }
-        for slice in await self.inquiry.slices(of: service) ?? [] {
+        for slice in await self.investigation.slices(of: service) ?? [] {
             guard
                 let number = slice.json.list("ports").first(where: { $0.text("name") == entry.text("name") })?["port"]?
                     .integer
@@ -138,10 +144,10 @@ struct ConnectionInquiry {
             throw CommandError("\(pod.title) has no port named \(self.port)")
         }
         guard pod.json.list("status.containerStatuses").contains(where: { $0.has("state.running") }) else {
-            return await self.inquiry.cause(of: pod) ?? Cause(pod, "PodEnded", message: "it has ended")
+            return await self.investigation.cause(of: pod) ?? Cause(pod, "PodEnded", message: "it has ended")
         }
         if let cause = await self.policy(to: pod, port: number) { return cause }
-        return self.transport == "TCP" ? await self.inquiry.closed(port: number, of: pod)?.cause : nil
+        return self.transport == "TCP" ? await self.investigation.closed(port: number, of: pod)?.cause : nil
     }
 
     // MARK: Policies
@@ -203,7 +209,7 @@ struct ConnectionInquiry {
 
     private func dnsAddresses() async -> [IPAddress] {
         guard let service = await self.evidence.object("services", "kube-dns", in: "kube-system") else { return [] }
-        return await self.inquiry.slices(of: service)?.flatMap(\.endpointAddresses) ?? []
+        return await self.investigation.slices(of: service)?.flatMap(\.endpointAddresses) ?? []
     }
 }
 

@@ -2,7 +2,7 @@ internal import Documents
 internal import KubernetesAPI
 internal import KubernetesClient
 
-extension Inquiry {
+extension Investigation {
     func pod(_ pod: Manifest) async -> Cause? {
         let phase = pod.json.text("status.phase")
         guard !pod.isReady, phase != "Succeeded" else { return nil }

@@ -1,7 +1,7 @@
 internal import Documents
 internal import KubernetesClient
 
-extension Inquiry {
+extension Investigation {
     /// - Parameter port: the only port to examine; nil for all, and for the Service's external address.
     func service(_ service: Manifest, port: JSONValue? = .none) async -> Cause? {
         guard service.json.text("spec.type") != "ExternalName" else { return nil }

@@ -1,6 +1,6 @@
 internal import Documents
 
-extension Inquiry {
+extension Investigation {
     func workload(_ workload: Manifest) async -> Cause? {
         func number(_ paths: String...) -> Int64 { paths.compactMap { workload.json[at: $0]?.integer }.first ?? 0 }
         let (wanted, ready) = (
@@ -128,7 +128,7 @@ extension Inquiry {
                 let (namespace, service) = (target.text("namespace"), target.text("name"))
                 if let found = await self.evidence.object("services", service, in: namespace) {
                     // The Service may be waiting for pods that this very webhook refuses.
-                    return await Inquiry(evidence: self.evidence, followsWebhooks: false).causes(of: [found])
+                    return await Investigation(evidence: self.evidence, followsWebhooks: false).causes(of: [found])
                 }
                 guard await self.evidence.lacks("services", service, in: namespace) else { return [] }
                 let message =

@@ -3,7 +3,7 @@ internal import Documents
 internal import KubernetesClient
 
 /// Finds out why objects are unwell. Its extensions hold the rules for pods, workloads and the network.
-struct Inquiry {
+struct Investigation {
     /// The limit on the pods of one workload or Service that are examined.
     static let podsMax = 10
 
@@ -65,7 +65,7 @@ struct Inquiry {
         let subjects = objects.filter { object in
             object.json.time("metadata.deletionTimestamp").map { $0 < now } ?? known.isDisjoint(with: object.ownerUIDs)
         }
-        return await Inquiry(evidence: self.evidence, isThorough: false).causes(of: subjects)
+        return await Investigation(evidence: self.evidence, isThorough: false).causes(of: subjects)
     }
 
     /// Returns a link to further causes; nil if there are none.

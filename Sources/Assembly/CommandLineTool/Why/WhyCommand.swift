@@ -30,11 +30,11 @@ struct WhyCommand: SessionCommand {
         guard !self.allNamespaces || self.targets.isEmpty else {
             throw CommandError.usage("--all-namespaces takes no arguments", of: "why")
         }
-        let inquiry = Inquiry(evidence: try await Evidence(session, probes: self.probe))
+        let investigation = Investigation(evidence: try await Evidence(session, probes: self.probe))
         let (causes, verdict) =
-            try await self.targets.first == "connect" ? self.connection(inquiry) : self.objects(inquiry)
-        let gaps = inquiry.evidence.gaps.distinct
-        guard !causes.isEmpty || !inquiry.evidence.isEmpty else {
+            try await self.targets.first == "connect" ? self.connection(investigation) : self.objects(investigation)
+        let gaps = investigation.evidence.gaps.distinct
+        guard !causes.isEmpty || !investigation.evidence.isEmpty else {
             throw CommandError("could not read \(gaps.joined(separator: ", "))")
         }
         if self.output == .json {
@@ -67,36 +67,38 @@ struct WhyCommand: SessionCommand {
     }
 
     /// Returns the causes, and the sentence for when there are none.
-    private func objects(_ inquiry: Inquiry) async throws -> ([Cause], verdict: String) {
-        let (evidence, session) = (inquiry.evidence, inquiry.evidence.session)
+    private func objects(_ investigation: Investigation) async throws -> ([Cause], verdict: String) {
+        let (evidence, session) = (investigation.evidence, investigation.evidence.session)
         guard self.targets.isEmpty else {
             var objects: [Manifest] = []
             try await ObjectSelection(arguments: self.targets, listsByDefault: true).forEach(session) {
                 objects.append($0)
             }
             return (
-                await inquiry.causes(of: objects),
+                await investigation.causes(of: objects),
                 "Nothing is wrong with \(objects.count == 1 ? objects[0].shortTitle : "\(objects.count) objects")"
             )
         }
-        var causes = await inquiry.causes(of: evidence.list("nodes") ?? [])
+        var causes = await investigation.causes(of: evidence.list("nodes") ?? [])
         guard self.allNamespaces else {
             guard await !evidence.lacks("namespaces", session.namespace) else {
                 throw CommandError("there is no namespace \(session.namespace)")
             }
             return (
-                causes + (await inquiry.survey(session.namespace)),
+                causes + (await investigation.survey(session.namespace)),
                 "Nothing is wrong in the namespace \(session.namespace)"
             )
         }
-        causes += await inquiry.causes(of: evidence.list("apiservices") ?? [])
+        causes += await investigation.causes(of: evidence.list("apiservices") ?? [])
         for namespace in await evidence.list("namespaces") ?? [] {
-            causes += await namespace.isBeingDeleted ? inquiry.causes(of: [namespace]) : inquiry.survey(namespace.name)
+            causes +=
+                await namespace.isBeingDeleted
+                ? investigation.causes(of: [namespace]) : investigation.survey(namespace.name)
         }
         return (causes, "Nothing is wrong in the cluster")
     }
 
-    private func connection(_ inquiry: Inquiry) async throws -> ([Cause], verdict: String) {
+    private func connection(_ investigation: Investigation) async throws -> ([Cause], verdict: String) {
         let usage = CommandError.usage("expected POD TARGET:PORT[/udp], such as pod/a svc/b:80", of: "why")
         guard self.targets.count == 3, let target = self.targets.last, let colon = target.lastIndex(of: ":") else {
             throw usage
@@ -105,9 +107,9 @@ struct WhyCommand: SessionCommand {
         guard !port.isEmpty, Int(port).map((1...65_535).contains) ?? true,
             ["TCP", "UDP"].contains(transport?.uppercased() ?? "TCP")
         else { throw usage }
-        let source = try await ConnectionInquiry.pod(self.targets[1], inquiry.evidence.session)
-        let connection = ConnectionInquiry(
-            inquiry: inquiry,
+        let source = try await ConnectionInvestigation.pod(self.targets[1], investigation.evidence.session)
+        let connection = ConnectionInvestigation(
+            investigation: investigation,
             source: source,
             port: port,
             transport: transport?.uppercased() ?? "TCP"

@@ -59,6 +59,7 @@ chmod +x bin/*
 until_true k explain cats.spec
 python3 -m http.server -b 127.0.0.1 8099 >/dev/null 2>&1 &
 
+# shellcheck disable=SC2317 # The lines of the table call these functions.
 run_table() (
     NS=$1; cp -r $D/files $D/$NS; cd $D/$NS || exit; ln -s $2 bin/kubectl; cp $KUBECONFIG config
     export PATH=$PWD/bin:$PATH KUBECONFIG=$PWD/config

@@ -74,7 +74,7 @@ k create rolebinding a
 yaml create clusterrolebinding a --clusterrole view --user a --user b
 k create token robot --duration 10m --audience a -o jsonpath='{.spec.expirationSeconds} {.spec.audiences}'
 k create token nobody
-k create token robot > token
+k create token robot > ./token
 yaml run a --image a
 yaml run a --image a --restart Never --env A=b --port 80 -l a=b --annotations c=d --privileged -- x -y
 yaml run a --image a --command --image-pull-policy Never -- sh -c date
