@@ -37,6 +37,8 @@ from() {
     (cd k && timeout 60 kubectl cp "$@" >../out1 2>../err1); s1=$?
     (cd m && timeout 60 $MCTL cp "$@" >../out2 2>../err2); s2=$?
     sed -i 's/kubectl/mctl/g; /websocket: close sent/d' out1 err1
+    # On a busy machine kubectl may exit at the archive's end, before tar's remark has arrived.
+    grep -q '^tar: removing' out1 err1 || sed -i '/^tar: removing/d' out2 err2
     cmp -s out1 out2 && cmp -s err1 err2 && [ $s1 = $s2 ] && tried="$tried $s1" && return
     echo "$*: status $s1 and $s2"; diff out1 out2; diff err1 err2
 }

@@ -72,8 +72,9 @@ run_table() (
     c() { k --kubeconfig other config "$@"; }
     # Compares that there is an error message, and not its wording.
     reworded() { "$@" 2> message; local status=$?; [ ! -s message ] || echo "a message" >&2; return $status; }
+    # On a busy machine kubectl may notice that its WebSocket was closed, and logs that.
     while read -r line; do
-        echo "\$ $line"; eval "$line" < /dev/null 2> errors; echo "[${PIPESTATUS[*]}]"; sed 's/^/! /' errors
+        echo "\$ $line"; eval "$line" < /dev/null 2> errors; echo "[${PIPESTATUS[*]}]"; sed '/websocket: close sent/d; s/^/! /' errors
     done < <(grep -v '^#\|^$' $D/table) | sed -E "s/$NS/NS/g"'
         s/[0-9a-f]{8}-[0-9a-f-]{27}/UID/g; s/(resourceVersion\\?"?: ?\\?")[0-9]+/\1/g; s/(LIVE|MERGED)-[0-9]+/\1/g
         s/[0-9-]{10}[T ][0-9:.]{8,}Z?/TIME/g; s/\b10\.[0-9]+\.[0-9]+\.[0-9]+ */IP /g; s/\b([0-9]+[ms])+\b */AGE /g; s/AGE +/AGE /g' > $D/$NS.out

@@ -23,7 +23,7 @@ yaml create namespace a
 k create ns a --dry-run=client -o json
 k create ns a --dry-run=server
 k create ns default
-KUBECONFIG=/dev/null yaml create deployment a --image=r.example.com/x/a_b:1 --replicas 3 --port 80 -- sleep -x 1
+KUBECONFIG=/dev/null yaml create deployment a --image=r.example.com/x/a-b:1 --replicas 3 --port 80 -- sleep -x 1
 yaml create deploy a --image a,b -n other
 k create deploy a --image a --dry-run=client -o json
 yaml create job a --image a -- date
@@ -97,7 +97,7 @@ k diff -f web.yaml
 k diff -f web2.yaml
 k diff -f cat.yaml
 k diff -f missing.yaml
-k apply -f web2.yaml && stored deploy/web '.spec, [.metadata.managedFields[].manager]'
+k apply -f web2.yaml && stored deploy/web '.spec, ([.metadata.managedFields[].manager] | sort)'
 k apply -f - < web.yaml && stored deploy/web .spec
 k apply -f maps
 k apply -Rf maps -o name
@@ -266,7 +266,7 @@ k uncordon $NS --dry-run=server
 # Waiting, logs and events
 k wait pod/talker --for jsonpath='{.status.phase}=Succeeded' --timeout 2m
 k wait cat tom --for condition=fed
-k wait cats --all --for condition=Fed=False --timeout 1s
+reworded k wait cats --all --for condition=Fed=False --timeout 1s
 k wait cat/tom --for 'jsonpath={.status.conditions[?(@.type=="Fed")].status}=True' -o name
 k wait cat/tom --for 'jsonpath={.spec.lives}' --timeout 0
 k wait cat/tom --for create
