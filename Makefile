@@ -150,7 +150,7 @@ test-long: test-deps lint test-build ## Like make test, with the tests and seeds
 	$(SUDO) Tests/run.sh --long
 
 test-release: test-deps test-build release ## Run the cluster tests, or those of PARTS, on the optimized programs.
-	$(SUDO) env MARTLET_PROGRAM='$(CURDIR)/.build/release/martlet' Tests/run.sh $(or $(PARTS),ClusterTests)
+	$(SUDO) env MARTLET_PROGRAM='$(CURDIR)/.build/release/martlet' Tests/run.sh --long $(or $(PARTS),ClusterTests)
 
 test-vm: $(if $(DEB),,package) ## Try the package, or the file DEB, on two virtual Debian machines with systemd.
 	$(call install,qemu-system-x86 qemu-utils debootstrap openssh-client e2fsprogs)
