@@ -6,6 +6,8 @@ struct CreateCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "create",
         abstract: "Create objects from files (-f), or from a few flags.",
+        usage: "\(MctlCommand.name) create -f <file> [<options>]\n\(MctlCommand.name) create <subcommand>",
+        discussion: "The options that go with -f are listed by: \(MctlCommand.name) create file --help",
         subcommands: [
             File.self, ClusterRole.self, ClusterRoleBinding.self, ConfigMap.self, CronJob.self, Deployment.self,
             Ingress.self, Job.self, Namespace.self, DisruptionBudget.self, PriorityClass.self, Quota.self, Role.self,

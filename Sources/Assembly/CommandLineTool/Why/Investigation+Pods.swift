@@ -151,6 +151,7 @@ extension Investigation {
             let failure =
                 await self.evidence.event("Failed", about: pod, container: name, containing: "Failed to pull")
                 ?? waiting
+            if let cause = await self.needlessPull(of: spec, in: pod, failure: failure) { return cause }
             return await self.image(spec.text("image"), of: name, in: pod, failure: failure)
         case "CreateContainerConfigError", "CreateContainerError":
             if let cause = await self.missingData(waiting, of: pod) { return cause }
@@ -232,6 +233,33 @@ extension Investigation {
             message: "container \(container) fails its \(kind.lowercased()) probe",
             details: [failure],
             fix: await self.change(["edit"], of: pod)
+        )
+    }
+
+    /// Returns the cause if the pod's node has the image, as after an import, and only the pull policy is in the way.
+    private func needlessPull(of spec: JSONValue, in pod: Manifest, failure: String) async -> Cause? {
+        guard spec["imagePullPolicy"] == "Always",
+            let node = await self.evidence.object("nodes", pod.json.text("spec.nodeName"))
+        else { return nil }
+        let image = spec.text("image")
+        let tagged = image.parts("/").last?.contains(":") == true ? image : image + ":latest"
+        // Nodes list an image with its registry, which a pod may leave out.
+        let names = node.json.list("status.images").flatMap { $0.list("names") }.compactMap(\.string)
+        guard names.contains(where: { $0 == tagged || [tagged, "library/" + tagged].contains($0.cut(at: "/").tail) })
+        else { return nil }
+        var patch = JSONValue.object(JSONObject())
+        let field = pod.json.list("spec.containers").contains(spec) ? "containers" : "initContainers"
+        let template = await self.evidence.workload(of: pod).resource.kind == "CronJob" ? "spec.jobTemplate." : ""
+        patch[at: "\(template)spec.template.spec.\(field)"] = [
+            ["name": .string(spec.text("name")), "imagePullPolicy": "IfNotPresent"]
+        ]
+        let origin = tagged.hasSuffix(":latest") ? ", the default for the tag latest," : ""
+        return Cause(
+            pod,
+            "PullPolicyAlways",
+            message: "its node has the image \(image), but imagePullPolicy: Always\(origin) needs the registry",
+            details: [failure],
+            fix: await self.change(["patch"], of: pod, "-p", patch.text)
         )
     }
 

@@ -27,6 +27,7 @@ until_true refuses limited 'exceeded quota'; until_true refuses hooked webhook
 k delete namespace leaving --wait=false >/dev/null
 {
     IMAGE=martlet.local/helo:1 deployment image 'imagePullPolicy: Never'
+    deployment policy 'imagePullPolicy: Always'
     deployment large 'resources: {requests: {cpu: 9000}}'
     deployment tainted '' 'nodeSelector: {gpu: large}'
     deployment nowhere '' 'nodeSelector: {zone: moon}'
@@ -48,6 +49,7 @@ k delete namespace leaving --wait=false >/dev/null
 } | k create -f - >/dev/null
 sort > $D/expected <<'TEXT'
 deployment/image ImageNotPulled
+deployment/policy PullPolicyAlways
 deployment/large NoRoom
 deployment/tainted Tainted
 deployment/nowhere NoMatchingNode
@@ -85,7 +87,7 @@ echo "== healthy"; mctl why deploy/hello svc/hello; echo $?
 echo "== chain"; mctl why ingress/chain; echo $?
 echo "== without rights"; mctl why --as nobody | cut -d , -f 1
 echo "== not mended"
-mended=(deploy/{image,secret,key} svc/{typo,port})
+mended=(deploy/{image,policy,secret,key} svc/{typo,port})
 mend "${mended[@]}" ns/leaving
 eventually mctl why "${mended[@]}" | grep -v '^Nothing is wrong'
 k wait ns/leaving --for delete --timeout 2m >/dev/null || echo "the namespace stays"
