@@ -121,8 +121,8 @@ struct ObjectPrinter {
         switch cell {
         case .null: return ""
         case .string(let text):
-            let line = text.prefix { !$0.isNewline && $0 != "\u{0C}" }
-            return line.endIndex == text.endIndex ? text : line + "..."
+            guard let end = text.utf8.firstIndex(where: { $0 == 0x0A || $0 == 0x0C || $0 == 0x0D }) else { return text }
+            return String(decoding: text.utf8[..<end], as: UTF8.self) + "..."
         default: return cell.text
         }
     }

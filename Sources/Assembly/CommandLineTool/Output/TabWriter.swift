@@ -13,6 +13,8 @@ package struct TabWriter {
     /// The columns of `kubectl describe`.
     package static let description = TabWriter(widthMin: 0, padding: 2)
 
+    private static let tab = UInt8(ascii: "\t")
+
     package func format(_ text: String) -> String {
         var widths: [Int] = []
         return self.format(text, remembering: &widths)
@@ -23,21 +25,41 @@ package struct TabWriter {
 
     /// - Parameter remembered: the column widths of earlier texts, which are updated with those of this one.
     package func format(_ text: String, remembering remembered: inout [Int]) -> String {
-        let lines = text.split(separator: "\n", omittingEmptySubsequences: false).map {
-            $0.split(separator: "\t", omittingEmptySubsequences: false).map(String.init)
+        let lines = text.utf8.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
+        // As in Go, a cell is as wide as it has code points, each of which has one byte that is no continuation.
+        let lengths = lines.map { line in
+            var (lengths, length) = ([Int](), 0)
+            for byte in line {
+                if byte == Self.tab {
+                    lengths.append(length)
+                    length = 0
+                } else if !UTF8.isContinuation(byte) {
+                    length += 1
+                }
+            }
+            return lengths
         }
         var widths = lines.map { _ in [Int]() }
-        self.measure(lines, range: lines.indices, column: 0, widths: &widths, remembered: &remembered)
-        return zip(lines, widths).map { cells, widths in
-            cells.enumerated().map { index, cell in
-                guard index < widths.count else { return cell }
-                return cell + String(repeating: " ", count: max(0, widths[index] - cell.count))
-            }.joined()
-        }.joined(separator: "\n")
+        self.measure(lengths, range: lines.indices, column: 0, widths: &widths, remembered: &remembered)
+        var result = [UInt8]()
+        for (number, line) in lines.enumerated() {
+            if number > 0 { result.append(UInt8(ascii: "\n")) }
+            var column = 0
+            for byte in line {
+                if byte == Self.tab {
+                    result += repeatElement(UInt8(ascii: " "), count: widths[number][column] - lengths[number][column])
+                    column += 1
+                } else {
+                    result.append(byte)
+                }
+            }
+        }
+        return String(decoding: result, as: UTF8.self)
     }
 
+    /// - Parameter lines: the lengths of each line's cells.
     private func measure(
-        _ lines: [[String]],
+        _ lines: [[Int]],
         range: Range<Int>,
         column: Int,
         widths: inout [[Int]],
@@ -46,14 +68,14 @@ package struct TabWriter {
         if column == remembered.count { remembered.append(0) }
         var line = range.lowerBound
         while line < range.upperBound {
-            guard column < lines[line].count - 1 else {
+            guard column < lines[line].count else {
                 line += 1
                 continue
             }
             let start = line
             var width = self.widthMin
-            while line < range.upperBound, column < lines[line].count - 1 {
-                width = max(width, lines[line][column].count + self.padding)
+            while line < range.upperBound, column < lines[line].count {
+                width = max(width, lines[line][column] + self.padding)
                 line += 1
             }
             if self.remembersWidths {
