@@ -9,7 +9,7 @@ RUN_PACKAGES := runc containernetworking-plugins nftables iptables iproute2 hapr
 PACKAGES := libnghttp2-dev libprotobuf-c-dev protobuf-c-compiler protobuf-compiler libprotobuf-dev liblmdb-dev libarchive-dev libcrypt-dev zlib1g-dev \
     libyaml-dev libsystemd-dev libtomlplusplus-dev libjemalloc2 pkg-config python3 crun busybox-static $(RUN_PACKAGES)
 PEERS := conntrack etcd-client etcd-server containerd skopeo docker-registry curl jq procps python3-websockets wrk wireguard-go wireguard-tools apparmor \
-    openssl python3-venv shellcheck dbus-daemon tinyproxy-bin
+    openssl python3-venv shellcheck dbus-daemon tinyproxy-bin chromium chromium-driver python3-selenium fonts-inter
 # Clients that Debian does not have in the versions that tests need (Tests/Testing/TestTools.swift).
 TOOLS := .build/tools/bin/kubectl .build/tools/debian/usr/bin/kubectl .build/tools/python/requirements.txt
 SUDO := $(shell [ "$$(id -u)" = 0 ] || echo sudo)
@@ -120,6 +120,7 @@ install: package ## Install that package: martlet, mctl, their manual pages and 
 docs: ## Build the user guide as a static site in .build/docs.
 	rm -rf .build/Guide.docc && mkdir -p .build && cp -r Sources/Guide.docc .build
 	sed -i -E 's/\]\(([A-Za-z]+)\.md\)/](doc:\1)/g' .build/Guide.docc/*.md
+	sed -i -E 's|\]\(Resources/|](|' .build/Guide.docc/*.md
 	sed -i '1a\\n@Metadata {\n    @TechnologyRoot\n}' .build/Guide.docc/Martlet.md
 	docc convert .build/Guide.docc --fallback-display-name Martlet --fallback-bundle-identifier io.martlet.guide \
 	    --warnings-as-errors --output-path .build/docs
@@ -215,9 +216,9 @@ bench-scale: release-bench ## Print the time and memory that the control plane n
 bench-node: peers release-bench ## Print this runtime's costs and times beside those of Debian's containerd, and a whole node's.
 	$(SUDO) .build/release/martlet-bench node --pods $(if $(QUICK),5,50)
 
-bench-cli: test-deps release ## Print the time and memory that mctl needs beside kubectl.
+bench-cli: test-deps release ## Print the time and memory that mctl needs beside kubectl, and what the dashboard costs; QUICK=1 spares the idle minutes.
 	$(call install,time)
-	$(SUDO) Tests/Benchmarks/cli.sh .build/release/martlet .build/tools/bin/kubectl
+	$(SUDO) env QUICK=$(QUICK) Tests/Benchmarks/cli.sh .build/release/martlet .build/tools/bin/kubectl
 
 bench-cluster: peers release ## Print what nodes cost to start and join, the pod network's rates, and the pauses of failovers; NODES join at once.
 	$(call install,iperf3 iputils-ping)
@@ -242,9 +243,11 @@ START = up --detach --sample $(UP_FLAGS)
 AS_ROOT = $(SUDO) $(if $(KUBECONFIG),env KUBECONFIG='$(KUBECONFIG)')
 
 up: deps ## Start a cluster on this machine, with a sample Deployment and Service.
-	@if $(release_is_current); then $(AS_ROOT) .build/release/martlet $(START); else \
+	@if $(release_is_current); then $(AS_ROOT) .build/release/martlet $(START); \
+	    echo "To see the cluster in your browser: .build/release/mctl dashboard"; else \
 	    $(MAKE) --no-print-directory build; $(AS_ROOT) .build/debug/martlet $(START); \
 	    echo "Try: kubectl get pods (or .build/debug/mctl get pods). make reset removes the cluster."; \
+	    echo "To see the cluster in your browser: .build/debug/mctl dashboard"; \
 	    echo "This is the quick, unoptimized build. For real use, run make install, or make package for other machines."; fi
 
 # Those of UP_FLAGS that say which cluster is meant.

@@ -45,14 +45,16 @@ func library(_ layer: Layer, _ name: String, _ dependencies: [Target.Dependency]
     let size = SwiftSetting.unsafeFlags(["-Osize"], .when(configuration: .release))
     let settings = strict + (optimizedForSize.contains(name) ? [size] : [])
     let path = "Sources/\(layer.rawValue)/\(name)"
-    return .target(name: name, dependencies: dependencies, path: path, exclude: readme(name), swiftSettings: settings)
+    // The dashboard's pages are compiled into CDashboard.
+    let excluded = readme(name) + (name == "Dashboard" ? ["Web"] : [])
+    return .target(name: name, dependencies: dependencies, path: path, exclude: excluded, swiftSettings: settings)
 }
 
 /// These spend their time waiting for the API server, the kernel or other programs. Less inlining makes them smaller
 /// and quicker to build.
 let optimizedForSize: Set<String> = [
-    "Balancer", "Benchmarks", "CloudProvider", "Cluster", "CommandLineTool", "Identity", "Ingress", "Kubelet",
-    "LocalVolumes", "MartletCommands", "Runtime", "Shim",
+    "Balancer", "Benchmarks", "CloudProvider", "Cluster", "CommandLineTool", "Dashboard", "Identity", "Ingress",
+    "Kubelet", "LocalVolumes", "MartletCommands", "Runtime", "Shim",
 ]
 
 /// Several times quicker than the default linker, gold.
@@ -98,7 +100,7 @@ let documented: Set<String> = [
     "Balancer", "LocalVolumes", "Ingress",
     "APIServer", "CEL", "CloudProvider", "Cluster", "Controllers", "Kubelet", "KubernetesAPI", "Runtime", "Shim",
     "ControllerRuntime", "Scheduler", "Store", "Transport",
-    "Proxy",
+    "Proxy", "Dashboard",
 ]
 
 let package = Package(
@@ -145,6 +147,7 @@ let package = Package(
         ),
         .target(name: "CLinux", path: "Sources/C/CLinux"),
         .target(name: "CCrash", path: "Sources/C/CCrash", linkerSettings: [.linkedLibrary("backtrace")]),
+        .target(name: "CDashboard", path: "Sources/C/CDashboard"),
         .target(name: "CTOML", path: "Sources/C/CTOML", linkerSettings: [.linkedLibrary("tomlplusplus")]),
         // Layer 1: values
         library(.values, "Core", []),
@@ -275,6 +278,15 @@ let package = Package(
             ]
         ),
         library(.components, "LocalVolumes", ["Core", "Wire", "Linux", "Transport", "RPC", nioPosix, logging]),
+        library(
+            .components,
+            "Dashboard",
+            [
+                "CDashboard", "Core", "Documents", "Wire", "KubernetesAPI", "Linux", "Transport", "KubernetesClient",
+                "Logs", nio, crypto,
+                logging,
+            ]
+        ),
         // Layer 6: assembly
         library(
             .assembly,
@@ -283,7 +295,7 @@ let package = Package(
                 "Core", "Documents", "Wire", "KubernetesAPI", "DNSMessages", "Linux", "Signals", "Identity",
                 "Transport", "RPC", "Archives", "Store", "KubernetesClient", "APIServer", "Scheduler", "Controllers",
                 "Kubelet", "Runtime", "Proxy", "DNS", "Ingress", "LocalVolumes", "Balancer", nio, arguments, "Logs",
-                logging, crypto, cryptoExtras, "CCrash", "Systemd",
+                logging, crypto, cryptoExtras, "CCrash", "Systemd", "Dashboard",
             ]
         ),
         library(
@@ -308,7 +320,7 @@ let package = Package(
             "CommandLineTool",
             [
                 "Core", "Documents", "CEL", "Wire", "KubernetesAPI", "APIRules", "Streams", "Linux", "Signals",
-                "Identity", "Transport", "Archives", "KubernetesClient", nio, nioPosix, arguments, logging,
+                "Identity", "Transport", "Archives", "KubernetesClient", "Dashboard", nio, nioPosix, arguments, logging,
             ]
         ),
         // Layer 7: programs
@@ -439,6 +451,10 @@ let package = Package(
                 "TestSupport",
             ]
         ),
+        tests(
+            "DashboardTests",
+            ["Core", "Documents", "KubernetesAPI", "Transport", "KubernetesClient", "Dashboard", nio, logging]
+        ),
         tests("ShimTests", ["Wire", "Shim"]),
         tests(
             "ProxyTests",
@@ -477,7 +493,8 @@ let package = Package(
                 "TestSupport", arguments, logging,
             ],
             resources: [
-                .copy("Patterns"), .copy("Scripts"), .copy("described.yaml"), .copy("MultiNode/local-cluster.sh"),
+                .copy("Browser"), .copy("Patterns"), .copy("Scripts"), .copy("described.yaml"),
+                .copy("MultiNode/local-cluster.sh"),
             ]
         ),
     ],

@@ -1,5 +1,6 @@
 #!/bin/bash
-# `make bench-cli`: mctl beside kubectl on one cluster, in namespaces of this machine. Each figure is the best of five.
+# `make bench-cli`: mctl beside kubectl on one cluster, in namespaces of this machine, and what the dashboard costs.
+# Each time is the best of five runs, or of those that begin within half a minute.
 # Usage: cli.sh MARTLET KUBECTL
 set -uo pipefail
 export PATH=$PATH:/usr/sbin:/sbin
@@ -17,7 +18,9 @@ $M up --detach $F > $D/up 2>&1 || { tail $D/up >&2; exit 1; }
 objects() { jq -nc "range($1) | {apiVersion: \"v1\", metadata: {name: \"object-\(.)\", labels: {app: \"bench\"}}} + $2"; }
 # Prints a command's milliseconds and peak MiB. Each run has other ConfigMaps to apply.
 measure() {
+    local end=$((SECONDS + 30))
     for _ in 1 2 3 4 5; do
+        [ $SECONDS -lt $end ] || break
         objects 500 "{kind: \"ConfigMap\", data: {run: \"$EPOCHREALTIME\"}}" > $D/maps.json
         local start=${EPOCHREALTIME/./}
         /usr/bin/time -f %M -o $D/memory "$@" >/dev/null || exit
@@ -31,5 +34,33 @@ printf '%-30s %18s %18s\n' '' mctl kubectl
 row "start (version --client)" version --client
 row "get nodes" get nodes
 row "apply of 500 changed objects" apply -f $D/maps.json
-objects 10000 '{kind: "Pod", spec: {schedulerName: "nobody", containers: [{name: "c", image: "none:1"}]}}' | $mctl create -f - >/dev/null
+pods='{kind: "Pod", spec: {schedulerName: "nobody", containers: [{name: "c", image: "none:1"}]}}'
+objects 5000 "$pods" | $mctl create -f - >/dev/null
+
+$mctl dashboard --no-browser > $D/dashboard &
+until grep -q code $D/dashboard; do kill -0 $! || exit; sleep 0.1; done
+mapfile -t access < <(awk '{ print $NF }' $D/dashboard)
+"$(dirname "$0")/dashboard.py" "${access[@]}" > $D/browser || exit
+kill $!
+
+objects 5000 "$pods" | $mctl create -n kube-public -f - >/dev/null
 row "get pods -A of 10,000 pods" get pods -A
+cat $D/browser
+$mctl delete pods --all -A --wait=false >/dev/null
+
+# charts true|false: restarts the cluster, and prints what its API server and its node cost in five idle minutes.
+charts() {
+    $M stop $F >/dev/null && $M up --detach $F --kube-apiserver-arg history-usage-charts=$1 > $D/up 2>&1 || exit
+    sleep 70
+    local processes before
+    mapfile -t processes < <(pgrep -x 'martlet-api|martlet-node')
+    nanoseconds() { for pid in "${processes[@]}"; do cat /proc/$pid/task/*/schedstat; done | awk '{ sum += $1 } END { printf "%.0f", sum }'; }
+    before=$(nanoseconds); sleep 300
+    printf '%-30s %6s ms of CPU a minute, API server %s KiB\n' "100 idle pods, charts: $1" $((($(nanoseconds) - before) / 5000000)) \
+        "$(awk '/RssAnon/ { print $2 }' "/proc/$(pgrep -x martlet-api)/status")"
+}
+[ -z "${QUICK:-}" ] || exit 0
+$M up --detach --sample $F >/dev/null && $mctl scale deployment/hello --replicas 100 >/dev/null &&
+    $mctl rollout status deployment/hello --timeout 5m >/dev/null || exit
+charts true
+charts false

@@ -16,14 +16,14 @@ struct GuideTests {
         .deletingLastPathComponent()
     private static let guide = "Sources/Guide.docc"
     /// The pages with blocks to run, in the order in which they build on each other.
-    private static let tutorial = ["FirstApplication", "HelmAndKustomize", "Storage", "Access", "Backups"]
+    private static let tutorial = ["FirstApplication", "HelmAndKustomize", "History", "Storage", "Access", "Backups"]
 
     /// A cluster in the script's own directories, and the file that `docker save` would have written.
     private static let prelude = ShellScript.text("Guide/prelude")
 
     private static func pages() throws -> [String] {
         try FileManager.default.contentsOfDirectory(atPath: Self.root.appending(path: Self.guide).path).sorted()
-            .map { String($0.dropLast(".md".count)) }
+            .filter { $0.hasSuffix(".md") }.map { String($0.dropLast(".md".count)) }
     }
 
     private static func text(_ path: String) throws -> String {

@@ -12,7 +12,7 @@ enum ModuleMap {
     static let layers: [[String]] = [
         [
             "CNGHTTP2", "CProtobufC", "CLMDB", "CArchive", "CCrypt", "CZlib", "CYAML", "CMessages", "CLinux", "CTOML",
-            "CCrash", "CSystemd",
+            "CCrash", "CSystemd", "CDashboard",
         ],
         ["Core", "Documents", "CEL", "Wire", "KubernetesAPI", "APIRules"],
         ["HTTP2", "Streams", "Raft", "MVCC", "DNSMessages"],
@@ -20,7 +20,7 @@ enum ModuleMap {
         ["Store", "KubernetesClient", "ControllerRuntime"],
         [
             "APIServer", "Scheduler", "Controllers", "Kubelet", "Runtime", "Shim", "Proxy", "DNS", "LocalVolumes",
-            "Ingress", "CloudProvider", "Balancer",
+            "Ingress", "CloudProvider", "Balancer", "Dashboard",
         ],
         ["Cluster", "MartletCommands", "Benchmarks", "CommandLineTool"],
         ["martlet", "mctl", "containerd-shim-martlet-v1", "martlet-bench", "protoc-gen-martlet"],

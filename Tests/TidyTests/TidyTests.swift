@@ -30,6 +30,17 @@ struct TidyTests {
         }
     }
 
+    @Test func allFilesOfTheDashboardAreCompiledIn() throws {
+        let web = SourceTree.root.appending(path: "Sources/Components/Dashboard/Web").path
+        let files = try FileManager.default.subpathsOfDirectory(atPath: web).filter { $0.contains(".") }
+        let table = try String(
+            contentsOf: SourceTree.root.appending(path: "Sources/C/CDashboard/files.c"),
+            encoding: .utf8
+        )
+        let listed = table.matches(of: /\{"([^"]+)".*\n#embed ".*?\/Web\/\1"/).map { String($0.1) }
+        #expect(listed == files.sorted())
+    }
+
     @Test func importsPointDown() {
         let objections = SourceTree.sources.flatMap { file in
             file.code.compactMap { number, text -> String? in

@@ -16,7 +16,7 @@ package struct MctlCommand: AsyncParsableCommand {
                 name: "Reading",
                 subcommands: [
                     GetCommand.self, DescribeCommand.self, TreeCommand.self, EventsCommand.self, TopCommand.self,
-                    WaitCommand.self,
+                    WaitCommand.self, HistoryCommand.self, DashboardCommand.self,
                 ]
             ),
             CommandGroup(
@@ -25,7 +25,7 @@ package struct MctlCommand: AsyncParsableCommand {
                     ApplyCommand.self, DiffCommand.self, CreateCommand.self, RunCommand.self, ExposeCommand.self,
                     SetCommand.self, EditCommand.self, PatchCommand.self, ReplaceCommand.self, LabelCommand.self,
                     AnnotateCommand.self, ScaleCommand.self, AutoscaleCommand.self, RolloutCommand.self,
-                    DeleteCommand.self,
+                    DeleteCommand.self, UndoCommand.self,
                 ]
             ),
             CommandGroup(

@@ -41,8 +41,11 @@ package struct Program: Sendable {
     }
 
     /// Runs the program and returns its status, stdout and stderr, also if it fails.
-    package func outcome(_ arguments: [String], outputBytesMax: Int = 64 << 10) async throws -> Child.Outcome {
-        try await Self.complete(ChildRun(child: self.child(arguments), outputBytesMax: outputBytesMax))
+    package func outcome(_ arguments: [String], input: String = "", outputBytesMax: Int = 64 << 10) async throws
+        -> Child.Outcome
+    {
+        let run = ChildRun(child: self.child(arguments), input: Array(input.utf8), outputBytesMax: outputBytesMax)
+        return try await Self.complete(run)
     }
 
     /// Runs the program in a session of its own and passes each line of its stdout to `onLine`. On cancellation its

@@ -2,12 +2,16 @@ internal import Cluster
 internal import CommandLineTool
 internal import MartletCommands
 
-/// The program `martlet`: all it does is in `MartletCommands`. Linked as `mctl` or `kubectl` it is the client.
+/// The program `martlet`: all it does is in `MartletCommands`. Linked as `mctl` or `kubectl`, or with one of these as
+/// its first argument, it is the client.
 @main
 struct Martlet {
     static func main() {
-        if MctlCommand.names.contains(String(CommandLine.arguments.first?.split(separator: "/").last ?? "")) {
-            AsyncMain.run { await MctlCommand.run(commandLine: CommandLine.arguments) }
+        let words = CommandLine.arguments
+        if MctlCommand.names.contains(String(words.first?.split(separator: "/").last ?? "")) {
+            AsyncMain.run { await MctlCommand.run(commandLine: words) }
+        } else if MctlCommand.names.contains(words.dropFirst().first ?? "") {
+            AsyncMain.run { await MctlCommand.run(commandLine: Array(words.dropFirst())) }
         } else {
             MartletCommand.start()
         }

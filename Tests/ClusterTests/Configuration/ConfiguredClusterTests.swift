@@ -76,6 +76,24 @@ struct ConfiguredClusterTests {
         KubectlScript.compare(output, ["stored": "k8s:enc:kms:v2:vault:", "restart": "secret/kept\nno"])
     }
 
+    @Test(.isolatedMachine) func theServedDashboardSignsInByOIDC() throws {
+        let output = try IsolatedMachine.run(
+            Self.functions + Self.peers + Self.provider
+                + ShellScript.text("ConfiguredCluster/the-served-dashboard-signs-in-by-oidc")
+        )
+        KubectlScript.compare(
+            output,
+            [
+                "wrong settings":
+                    "the settings in dashboard.oidc need dashboard.enabled\n--history-max-bytes 5 is not between 1 MiB",
+                "status": "https://192.0.2.1:6443/dashboard/", "user": "oidc:ada", "without rights": "403\n400",
+                "with rights":
+                    "service/typo SelectorMatchesNothing mctl -n default set selector service/typo KEY=VALUE",
+                "forged": "the sign-in took too long\nthe identity provider refused the sign-in: invalid_grant\n401",
+            ]
+        )
+    }
+
     @Test(.isolatedMachine, .long) func twoControlPlanesShareAFileAndAnEtcdAcrossAReboot() throws {
         let output = try IsolatedMachine.run(
             Self.functions + Self.peers + Self.provider

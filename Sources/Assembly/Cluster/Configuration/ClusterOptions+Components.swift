@@ -8,7 +8,9 @@ internal import Kubelet
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Linux
+internal import Logging
 internal import Scheduler
+internal import Store
 internal import Systemd
 internal import Transport
 
@@ -20,6 +22,8 @@ extension ClusterOptions {
         @OptionGroup var requests: RequestFlags
         @OptionGroup var services: APIServerServiceFlags
         @OptionGroup var tokens: APIServerTokenFlags
+        @OptionGroup var history: HistoryFlags
+        @OptionGroup var dashboard: DashboardFlags
         @Option(help: "EncryptionConfiguration file, such as one for KMS, to use instead of the cluster's own keys.")
         var encryptionProviderConfig: String?
         @Option(help: "Reach aggregated API servers at their endpoints rather than their cluster IPs.")
@@ -43,6 +47,8 @@ extension ClusterOptions {
     /// Applies the API server's settings, and reads the files that they name.
     func apply(to configuration: inout APIServer.Configuration) throws {
         if self.isMultiNode { configuration.anonymousPaths?.insert(ClusterInfo.path) }
+        configuration.history = HistoryRetention(quotaBytes: self.builtInStoreQuotaBytes)
+        configuration.recordsUsageCharts = true
         if !self.arguments(of: .apiServer).isEmpty { try self.applyServerFlags(to: &configuration) }
         configuration.encryptionProviderConfig = self.userEncryptionPath ?? ClusterLayout(self).encryption
         configuration.takesBootstrapTokens = true
@@ -59,6 +65,8 @@ extension ClusterOptions {
         try flags.services.apply(to: &configuration)
         try flags.access.apply(to: &configuration)
         try flags.requests.apply(to: &configuration)
+        try flags.history.apply(to: &configuration, quotaBytes: self.builtInStoreQuotaBytes)
+        _ = try flags.dashboard.login(at: configuration.openIDIssuers, logger: Logger(label: "dashboard"))
         let modes = Set(configuration.authorizationModes)
         guard modes.isSuperset(of: ["Node", "RBAC"]) || modes.contains("AlwaysAllow") else {
             let flag = configuration.files.authorization == nil ? "--authorization-mode" : "--authorization-config"
@@ -69,6 +77,18 @@ extension ClusterOptions {
         }
         configuration.routesToEndpoints = flags.enableAggregatorRouting
     }
+
+    /// The quota of the store; nil for an external one.
+    var builtInStoreQuotaBytes: Int64? {
+        self.externalStore == nil
+            ? Int64(self.storeQuotaBytes ?? StoreMemberConfiguration(dataDirectory: "").quotaBytes) : nil
+    }
+
+    /// True if the API server serves the dashboard.
+    var servesDashboard: Bool { self.value(of: "dashboard", for: .apiServer) == "true" }
+
+    /// The settings of that dashboard.
+    func dashboardFlags() throws -> DashboardFlags { try ServerFlags.checked(self.arguments(of: .apiServer)).dashboard }
 
     /// The settings of the node lifecycle controller.
     func nodeLifecycle() throws -> NodeLifecycleOptions {

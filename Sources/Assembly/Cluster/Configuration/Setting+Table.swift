@@ -198,6 +198,13 @@ extension Setting {
         ("apiServer.authorization.modes", "authorization-mode", .list),
         ("apiServer.authorization.configFile", "authorization-config", .path),
         ("apiServer.authorization.webhookConfigFile", "authorization-webhook-config-file", .path),
+        ("history.retention", "history-retention", .duration),
+        ("history.maxBytes", "history-max-bytes", .number),
+        ("history.usageCharts", "history-usage-charts", .flag),
+        ("dashboard.enabled", "dashboard", .flag),
+        ("dashboard.oidc.clientID", "dashboard-oidc-client-id", .text),
+        ("dashboard.oidc.clientSecretFile", "dashboard-oidc-client-secret-file", .path),
+        ("dashboard.oidc.scopes", "dashboard-oidc-scopes", .list),
     ]
 
     private static let controllers =

@@ -33,7 +33,7 @@ package struct RequestFlags: ParsableArguments {
         configuration.audit = try self.audit.configuration()
     }
 
-    private static func duration(_ text: String, flag: String) throws -> Duration {
+    static func duration(_ text: String, flag: String) throws -> Duration {
         guard let nanoseconds = DurationText.decode(text), nanoseconds >= 0 else {
             throw BootstrapError(.badOption, "\(flag): \"\(text)\" is not a duration")
         }

@@ -1,5 +1,6 @@
 internal import APIServer
 internal import Core
+internal import Dashboard
 internal import Identity
 internal import KubernetesAPI
 internal import KubernetesClient
@@ -122,6 +123,9 @@ final class ControlPlaneNode: Sendable {
     {
         var configuration = try self.apiServerConfiguration()
         if let member { configuration.shouldWithdraw = { FullDiskWatch(options: self.options, member: member).isFull } }
+        if self.options.servesDashboard {
+            configuration.dashboard = try self.dashboard(issuers: configuration.openIDIssuers)
+        }
         let server = try APIServer(configuration: configuration, store: store, logger: self.logger.of("apiserver"))
         try await withThrowingTaskGroup(of: Void.self) { group in
             try await self.console.step("API server") {
@@ -181,6 +185,19 @@ final class ControlPlaneNode: Sendable {
         configuration.proxyAuthentication = proxy
         configuration.proxyIdentity = APIServer.ProxyIdentity(self.identity.certificate(.frontProxyClient))
         return configuration
+    }
+
+    private func dashboard(issuers: [OpenIDIssuer]) throws -> DashboardHandler {
+        let logger = self.logger.of("dashboard")
+        let authority = self.identity.authority.certificatePEM
+        return DashboardHandler(
+            .served(
+                path: APIServer.dashboardPath,
+                login: try self.options.dashboardFlags().login(at: issuers, logger: logger)
+            ),
+            backend: try ServedDashboard(port: self.options.securePort, authorityPEM: authority, logger: logger),
+            context: self.options.nodeName
+        )
     }
 
     func client(_ component: ClusterCertificate) throws -> KubernetesClient {

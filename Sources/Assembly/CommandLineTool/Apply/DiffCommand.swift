@@ -1,14 +1,23 @@
 internal import ArgumentParser
 internal import Documents
 internal import KubernetesClient
-internal import Linux
 
-/// `mctl diff -f FILE`: what `apply` would change. Its exit status is 1 if there are differences, and 2 for an error.
+/// `mctl diff`: what `apply` would change, or what has changed since a moment.
+///
+/// Its exit status is 1 if there are differences, and 2 for an error.
 struct DiffCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "diff",
-        abstract: "Show what apply would change.",
-        discussion: "KUBECTL_EXTERNAL_DIFF names a program to run instead of diff -u -N."
+        abstract: "Show what apply would change, or what has changed.",
+        discussion: """
+            Examples:
+
+              mctl diff -f app.yaml                  What apply would change.
+              mctl diff --since 1h                   What has changed in the namespace in the last hour.
+              mctl diff --since 1h deployment/web    The same for one object.
+
+            KUBECTL_EXTERNAL_DIFF names a program to run instead of diff -u -N.
+            """
     )
 
     @OptionGroup(title: "Connection") var global: GlobalOptions
@@ -16,25 +25,54 @@ struct DiffCommand: AsyncParsableCommand {
     @OptionGroup var options: ApplyOptions
     @Option(help: "The name under which the changed fields would be owned.") var fieldManager: String?
     @Flag(help: "Compare managedFields too.") var showManagedFields = false
+    @Option(help: "Compare the cluster with itself at \(Moment.help).") var since: String?
+    @Flag(name: [.customShort("A"), .long], help: "With --since, compare the whole cluster.") var allNamespaces = false
+    @Argument(help: "With --since: TYPE [NAME ...] or TYPE/NAME ...") var targets: [String] = []
 
     func run() async throws {
         let status: Int32
         do {
-            status = try self.compare(try await Session.with(self.global) { try await self.versions($0) })
+            let versions = try await Session.with(self.global) { session in
+                try await self.since == nil ? self.versions(session) : self.pastVersions(session)
+            }
+            let labels = self.since == nil ? ["LIVE", "MERGED"] : ["THEN", "NOW"]
+            status = try ObjectComparison(labels: labels, showsManagedFields: self.showManagedFields).run(versions)
         } catch {
             throw CommandError(CommandError.describe(error), exitCode: 2, prefix: "")
         }
         throw ExitCode(status)
     }
 
-    /// Returns each object as it is, and as it would be; null stands for none.
-    private func versions(_ session: Session) async throws -> [(object: Manifest, sides: [JSONValue])] {
+    private func pastVersions(_ session: Session) async throws -> [ObjectComparison.Versions] {
+        guard !self.options.serverSide, !self.options.prune, self.fieldManager == nil, !self.showManagedFields else {
+            throw CommandError(
+                "--since does not go with --server-side, --prune, --field-manager or --show-managed-fields"
+            )
+        }
+        var selectors = try SelectorOptions.parse([])
+        (selectors.selector, selectors.allNamespaces) = (self.options.selector, self.allNamespaces)
+        let selection = ObjectSelection(
+            arguments: self.targets,
+            files: self.files,
+            selectors: selectors,
+            listsByDefault: true
+        )
+        return try await PastComparison(session: session, selection: selection).versions(
+            since: try Moment(self.since ?? "", flag: "--since")
+        )
+    }
+
+    /// Returns each object as it is, and as it would be.
+    private func versions(_ session: Session) async throws -> [ObjectComparison.Versions] {
+        guard self.targets.isEmpty, !self.allNamespaces else {
+            throw CommandError.usage("arguments and --all-namespaces need --since", of: "diff")
+        }
         try self.options.check()
         var failures: [any Error] = []
         let manifests = try await self.files.read(session, selector: self.options.selector, failures: &failures)
         try failures.throwAll()
         let writer = ObjectWriter(session: session, manager: self.fieldManager ?? self.options.manager, dryRun: .server)
-        var result: [(object: Manifest, sides: [JSONValue])] = []
+        var result: [ObjectComparison.Versions] = []
         for var manifest in manifests {
             let live = try await manifest.live(in: session)
             if self.options.serverSide {
@@ -50,44 +88,5 @@ struct DiffCommand: AsyncParsableCommand {
             result.append((manifest, [live?.json ?? .null, manifest.json]))
         }
         return result + (try await self.options.leftovers(beside: manifests, session)).map { ($0, [$0.json, .null]) }
-    }
-
-    private func compare(_ versions: [(object: Manifest, sides: [JSONValue])]) throws -> Int32 {
-        let words = (CurrentProcess.environment("KUBECTL_EXTERNAL_DIFF")?.nonEmpty ?? "diff -u -N").parts(" ")
-        guard let program = words.first.flatMap(UserProgram.init) else {
-            throw CommandError("\(words.first ?? "diff") is not on the PATH")
-        }
-        let directories = ["LIVE", "MERGED"].map {
-            "\(CurrentProcess.temporaryDirectory)/\($0)-\(UInt64.random(in: 0 ... .max))"
-        }
-        defer { for directory in directories { try? Files.removeTree(directory) } }
-        for directory in directories { try Files.makeRestricted(directory) }
-        for (object, sides) in versions {
-            let resource = object.resource
-            let parts =
-                (resource.group.isEmpty ? [] : [resource.group]) + [
-                    resource.version, resource.kind, object.namespace ?? "", object.name,
-                ]
-            let name = parts.joined(separator: ".").replacing("/", with: "_")
-            for (directory, side) in zip(directories, resource.objectPrefix == "secret" ? Self.masked(sides) : sides) {
-                var printer = ObjectPrinter(format: .yaml)
-                printer.showsManagedFields = self.showManagedFields
-                try Files.write(side == .null ? [] : Array(try printer.text(side).utf8), to: "\(directory)/\(name)")
-            }
-        }
-        return try program.run(words.dropFirst() + directories)
-    }
-
-    /// Hides a Secret's values, also those in its last applied manifest, and shows only which of them differ.
-    private static func masked(_ sides: [JSONValue]) -> [JSONValue] {
-        zip(sides, zip(sides.reversed(), ["before", "after"])).map { side, opposite in
-            var result = side
-            for member in side.members("data") {
-                let differs = opposite.0[at: "data", key: member.key] ?? member.value != member.value
-                result[at: "data", key: member.key] = .string(differs ? "*** (\(opposite.1))" : "***")
-            }
-            result[at: "metadata.annotations", key: Manifest.lastAppliedKey]? = "***"
-            return result
-        }
     }
 }

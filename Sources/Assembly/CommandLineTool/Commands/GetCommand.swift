@@ -25,6 +25,7 @@ struct GetCommand: SessionCommand {
     @Option(help: "The subresource to get, such as status or scale.") var subresource: String?
     @Option(help: "Number of objects in each response to a list; 0 for all at once.") var chunkSize = 500
     @Option(help: "A path of the server to GET.") var raw: String?
+    @Option(help: "Show the objects as they were at \(Moment.help).") var at: String?
 
     /// The response to one query, whose pages have been joined.
     private struct Answer {
@@ -37,6 +38,9 @@ struct GetCommand: SessionCommand {
     private var watches: Bool { self.watch || self.watchOnly }
 
     func run(_ session: Session) async throws {
+        guard self.at == nil || (self.raw == nil && !self.watches) else {
+            throw CommandError("--at does not go with --raw or a watch")
+        }
         if let path = self.raw {
             guard self.targets.isEmpty else {
                 throw CommandError("arguments may not be passed when --raw is specified")
@@ -55,7 +59,11 @@ struct GetCommand: SessionCommand {
             selectors: self.selectors,
             listsByDefault: true
         )
-        let queries = try await selection.queries(session, failures: &failures)
+        var queries = try await selection.queries(session, failures: &failures)
+        if let at {
+            let revision = try await session.revision(at: try Moment(at, flag: "--at"))
+            queries = queries.map { $0.at(revision) }
+        }
         guard !self.watches || queries.count == 1 else {
             throw CommandError("you may only specify a single resource type")
         }
@@ -93,7 +101,7 @@ struct GetCommand: SessionCommand {
     }
 
     private func fetch(_ query: ObjectSelection.Query, asTable: Bool, _ session: Session) async throws -> Answer {
-        var (request, answer, token) = (query.request, Answer(resource: query.resource), "")
+        var (request, answer) = (query.request, Answer(resource: query.resource))
         guard self.subresource == nil || request.name != nil else {
             throw CommandError("subresource cannot be used when bulk resources are specified")
         }
@@ -101,24 +109,38 @@ struct GetCommand: SessionCommand {
         if asTable { request.accept = ObjectTable.accepted }
         if asTable, self.sortBy != nil { request.query.append(("includeObject", "Object")) }
         if request.verb == .list, self.chunkSize > 0 { request.query.append(("limit", String(self.chunkSize))) }
-        repeat {
-            var next = request
-            if !token.isEmpty { next.query.append(("continue", token)) }
-            let page = try await session.client.json(next)
-            (token, answer.version) = (page.text("metadata.continue"), page.text("metadata.resourceVersion"))
+        let (first, client) = (request, session.client)
+        var current: JSONValue? = try await client.json(first)
+        while let page = current {
+            // The server prepares the next page meanwhile.
+            async let next = Self.page(after: page, of: first, client)
+            answer.version = page.text("metadata.resourceVersion")
             if asTable {
                 let table = ObjectTable(page, now: SystemWallClock().now(), keepsObjects: self.sortBy != nil)
                 if answer.table == nil { answer.table = table } else { answer.table?.rows += table.rows }
             } else {
                 answer.objects += query.resource.objects(in: page)
             }
-        } while !token.isEmpty
+            current = try await next
+        }
         return answer
+    }
+
+    /// Returns nil after the last page.
+    private static func page(after page: JSONValue, of request: APIRequest, _ client: KubernetesClient) async throws
+        -> JSONValue?
+    {
+        guard let token = page.text("metadata.continue").nonEmpty else { return nil }
+        var next = request
+        next.query.append(("continue", token))
+        return try await client.json(next)
     }
 
     /// Adds the resource and selectors to the message of a list request's BadRequest error.
     private func worded(_ error: any Error, _ query: ObjectSelection.Query) -> any Error {
-        guard let refusal = error as? StatusError, query.request.verb == .list, refusal.reason == .badRequest else {
+        guard let refusal = error as? StatusError, query.request.verb == .list, refusal.reason == .badRequest,
+            self.at == nil
+        else {
             return error
         }
         let what = "\"\(query.resource.resourceText)\""

@@ -12,8 +12,8 @@ struct Completions {
         "certificate deny": "csr",
     ]
     private static let typedCommands: TextSet = [
-        "annotate", "autoscale", "delete", "describe", "edit", "explain", "expose", "get", "label", "patch", "rollout",
-        "scale", "set", "taint", "tree", "wait", "why",
+        "annotate", "autoscale", "delete", "describe", "edit", "explain", "expose", "get", "history", "label", "patch",
+        "rollout", "scale", "set", "taint", "tree", "undo", "wait", "why",
     ]
 
     private let invocation: Invocation

@@ -13,6 +13,8 @@ struct ClientProfile: Sendable {
     private(set) var cluster: JSONValue = [:]
     private(set) var user: JSONValue = [:]
     private(set) var namespace = "default"
+    /// The name of the context, or else the server's URL.
+    private(set) var name = ""
     private var requestTimeout: Duration?
 
     /// A profile that names no server.
@@ -41,6 +43,7 @@ struct ClientProfile: Sendable {
         if name.isEmpty, self.server.isEmpty, options.server == nil { self.useServiceAccount() }
         options.override(cluster: &self.cluster)
         options.override(user: &self.user)
+        self.name = options.server ?? options.cluster ?? name.nonEmpty ?? self.server
         if let name = options.asUser?.nonEmpty { self.user[at: "as"] = .string(name) }
         if let uid = options.asUid?.nonEmpty { self.user[at: "as-uid"] = .string(uid) }
         if !options.asGroup.isEmpty { self.user[at: "as-groups"] = JSONValue(strings: options.asGroup) }

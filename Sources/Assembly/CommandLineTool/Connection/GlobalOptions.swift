@@ -29,6 +29,15 @@ struct GlobalOptions: ParsableArguments {
 }
 
 extension GlobalOptions {
+    /// The start of a suggested command, which must reach the same cluster. Standard input cannot be read again.
+    var program: [String] {
+        let flags = [
+            ("kubeconfig", self.kubeconfig == "/dev/stdin" ? nil : self.kubeconfig), ("context", self.context),
+            ("cluster", self.cluster), ("user", self.user.last), ("server", self.server),
+        ]
+        return [MctlCommand.name] + flags.compactMap { name, value in value.map { "--\(name)=\($0)" } }
+    }
+
     /// Sets what these flags say about a cluster in its kubeconfig entry, and removes what would contradict it.
     func override(cluster: inout JSONValue) {
         if let server = self.server { cluster[at: "server"] = .string(server) }

@@ -26,6 +26,7 @@ struct ServedResource: Hashable, Sendable {
         let name = self.singular.isEmpty ? self.kind.lowercased() : self.singular
         return self.group.isEmpty ? name : "\(name).\(self.group)"
     }
+    var isSecret: Bool { self.objectPrefix == "secret" }
     /// "pods", "deployments.apps".
     var groupResource: GroupResource { GroupResource(group: self.group, resource: self.plural) }
     /// "apps/v1, Resource=deployments", as Go writes it.

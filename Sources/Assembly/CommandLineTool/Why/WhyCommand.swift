@@ -26,7 +26,41 @@ struct WhyCommand: SessionCommand {
     @Flag(inversion: .prefixedNo, help: "Run cat in pods to see on which ports they listen.") var probe = true
     @Option(name: .shortAndLong, help: "Output format.") var output: Format?
 
+    /// The result of an investigation.
+    struct Report {
+        var causes: [Cause]
+        /// The sentence for when there are no causes.
+        var verdict: String
+        /// The things that could not be read.
+        var gaps: [String]
+
+        /// - Parameter program: the words with which a suggested command begins.
+        func json(program: [String]) -> JSONValue {
+            ["causes": .array(self.causes.map { $0.json(program: program) }), "unread": JSONValue(strings: self.gaps)]
+        }
+    }
+
     func run(_ session: Session) async throws {
+        let (report, program) = (try await self.report(session), self.global.program)
+        if self.output == .json {
+            session.terminal.write(lines: [ObjectPrinter.indented(report.json(program: program))])
+        } else {
+            let texts = report.causes.map {
+                $0.lines(in: self.allNamespaces ? nil : session.namespace, program: program)
+            }
+            session.terminal.write(
+                lines: texts.isEmpty
+                    ? [Cause.clean(report.verdict) + (report.gaps.isEmpty ? "." : ", as far as could be read.")]
+                    : Array(texts.joined(separator: [""]))
+            )
+            if !report.gaps.isEmpty {
+                session.terminal.writeError("Warning: could not read \(report.gaps.joined(separator: ", "))\n")
+            }
+        }
+        guard report.causes.isEmpty else { throw ExitCode(2) }
+    }
+
+    func report(_ session: Session) async throws -> Report {
         guard !self.allNamespaces || self.targets.isEmpty else {
             throw CommandError.usage("--all-namespaces takes no arguments", of: "why")
         }
@@ -37,33 +71,7 @@ struct WhyCommand: SessionCommand {
         guard !causes.isEmpty || !investigation.evidence.isEmpty else {
             throw CommandError("could not read \(gaps.joined(separator: ", "))")
         }
-        if self.output == .json {
-            session.terminal.write(lines: [
-                ObjectPrinter.indented([
-                    "causes": .array(causes.map { $0.json(program: self.program) }), "unread": JSONValue(strings: gaps),
-                ])
-            ])
-        } else {
-            let texts = causes.map { $0.lines(in: self.allNamespaces ? nil : session.namespace, program: self.program) }
-            session.terminal.write(
-                lines: causes.isEmpty
-                    ? [Cause.clean(verdict) + (gaps.isEmpty ? "." : ", as far as could be read.")]
-                    : Array(texts.joined(separator: [""]))
-            )
-            if !gaps.isEmpty {
-                session.terminal.writeError("Warning: could not read \(gaps.joined(separator: ", "))\n")
-            }
-        }
-        guard causes.isEmpty else { throw ExitCode(2) }
-    }
-
-    /// The start of a suggested command, which must reach the same cluster.
-    private var program: [String] {
-        let flags = [
-            ("kubeconfig", self.global.kubeconfig), ("context", self.global.context), ("cluster", self.global.cluster),
-            ("user", self.global.user.last), ("server", self.global.server),
-        ]
-        return [MctlCommand.name] + flags.compactMap { name, value in value.map { "--\(name)=\($0)" } }
+        return Report(causes: causes, verdict: verdict, gaps: gaps)
     }
 
     /// Returns the causes, and the sentence for when there are none.

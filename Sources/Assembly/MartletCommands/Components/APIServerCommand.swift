@@ -28,6 +28,7 @@ struct APIServerCommand: AsyncParsableCommand {
     @OptionGroup var admission: AdmissionFlags
     @OptionGroup var aggregation: AggregationFlags
     @OptionGroup var requests: RequestFlags
+    @OptionGroup var history: HistoryFlags
     @OptionGroup var features: FeatureGateFlags
     @Option(help: "EncryptionConfiguration file: the resources encrypted at rest and their providers.")
     var encryptionProviderConfig: String?
@@ -58,6 +59,7 @@ struct APIServerCommand: AsyncParsableCommand {
         try self.admission.options().apply(to: &configuration)
         try self.aggregation.apply(to: &configuration, files)
         try self.requests.apply(to: &configuration)
+        try self.history.apply(to: &configuration)
         configuration.features = try self.features.gates()
         let settings = configuration
         try await ComponentRun.supervised("apiserver", logger: logger, following: files) {

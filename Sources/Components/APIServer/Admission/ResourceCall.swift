@@ -17,6 +17,8 @@ final class ResourceCall: Sendable {
     let name: String
     /// The subresource; "" for the object itself.
     let subresource: String
+    /// The earlier state of the store that the call reads; nil for the present.
+    let past: PastStore?
 
     init(
         definition: ResourceDefinition,
@@ -24,7 +26,8 @@ final class ResourceCall: Sendable {
         request: ServerRequest,
         namespace: String,
         name: String,
-        subresource: String
+        subresource: String,
+        past: PastStore? = nil
     ) {
         self.definition = definition
         self.codec = codec
@@ -32,6 +35,7 @@ final class ResourceCall: Sendable {
         self.namespace = namespace
         self.name = name
         self.subresource = subresource
+        self.past = past
     }
 
     /// This call, addressed to the parent object instead of its subresource.

@@ -115,6 +115,12 @@ extension APIServer {
         package var ownObjectsInterval = Duration.seconds(10)
         /// Feature gates enabled beyond the defaults of Kubernetes 1.32.
         package var features = FeatureGates()
+        /// The limits on the history of objects; by default none is kept.
+        package var history = HistoryRetention(duration: .zero)
+        /// True if the CPU and memory use of the last hour is recorded.
+        package var recordsUsageCharts = false
+        /// The handler of all requests below `APIServer.dashboardPath`. It gets them unauthenticated.
+        package var dashboard: (any HTTPHandler)?
         /// The wall clock.
         package var clock: any WallClock = SystemWallClock()
 

@@ -10,6 +10,8 @@ package import Transport
 package final class APIServer: Sendable {
     /// The server's key range in the store: the first key and the exclusive end.
     package static let keys = ResourceKeys.all
+    /// The path at which the dashboard is served, if it is.
+    package static let dashboardPath = "/dashboard/"
 
     let configuration: Configuration
     /// The current configuration, including reloaded files.
@@ -21,6 +23,8 @@ package final class APIServer: Sendable {
     private let allocation: ServiceAllocation
     private let kubelets: KubeletConnections
     private let usage: UsageCollector
+    private let charts: UsageChartRecorder?
+    private let history: StoreHistory
     private let gate = StartGate()
     /// Opens when the server is told to stop.
     private let shutdown = StartGate()
@@ -54,7 +58,16 @@ package final class APIServer: Sendable {
         }
         self.encryption = encryption
         self.baseStore = store
-        let store: any KeyValueStore = encryption.map { EncryptedStore(base: store, encryption: $0) } ?? store
+        let plain: any KeyValueStore = encryption.map { EncryptedStore(base: store, encryption: $0) } ?? store
+        let history = StoreHistory(
+            store: plain,
+            retention: configuration.history,
+            serverID: makeUID(),
+            clock: clock,
+            logger: logger
+        )
+        self.history = history
+        let store: any KeyValueStore = history.isOn ? RecordedStore(history: history) : plain
         let catalog = ResourceCatalog(configuration.features)
         let registry = MetricRegistry()
         let servers = RemoteServers(logger: logger, metrics: registry)
@@ -114,6 +127,9 @@ package final class APIServer: Sendable {
         self.aggregator = aggregator
         self.kubelets = KubeletConnections(tls: configuration.kubeletClient, logger: logger)
         self.usage = UsageCollector(stored: stored, kubelets: self.kubelets, clock: clock, logger: logger)
+        self.charts =
+            configuration.recordsUsageCharts
+            ? UsageChartRecorder(stored: stored, collector: self.usage, logger: logger) : nil
         self.allocation = allocation
         let subresources = SubresourceRouter(
             service: service,
@@ -151,6 +167,7 @@ package final class APIServer: Sendable {
         let counts = ObjectCounts(stored)
         self.counts = counts
         let metrics = RequestMetrics(catalog: catalog, in: registry)
+        let resources = ResourceEndpoint(service: service, subresources: subresources)
         let router = APIRouter(
             gate: self.gate,
             authenticator: access.authenticator,
@@ -164,7 +181,13 @@ package final class APIServer: Sendable {
                 services: aggregator?.services,
                 scraper: PodScraper(clock: clock, logger: logger)
             ),
-            resources: ResourceEndpoint(service: service, subresources: subresources),
+            resources: resources,
+            history: HistoryEndpoint(
+                history: history,
+                charts: UsageChartEndpoint(recorder: self.charts, stored: stored),
+                resources: resources,
+                authorizer: authorizer
+            ),
             discovery: DiscoveryEndpoint(
                 catalog: catalog,
                 services: aggregator?.services,
@@ -205,6 +228,7 @@ package final class APIServer: Sendable {
             handler: HTTPAPIHandler(
                 router: router,
                 metrics: metrics,
+                dashboard: configuration.dashboard,
                 timeout: configuration.requestTimeout,
                 clock: clock,
                 logger: logger,
@@ -240,12 +264,16 @@ package final class APIServer: Sendable {
             await self.encryption?.prepare()
             group.addPart("watch caches") { await self.service.watchCaches.run() }
             group.addPart("compaction") {
-                await Compactor(store: self.service.store, clock: self.service.clock, logger: self.logger).run()
+                await Compactor(history: self.history, clock: self.service.clock, logger: self.logger).run()
             }
+            if self.history.isOn { group.addPart("history") { await self.history.run() } }
             if let definitions = self.definitions { group.addPart("custom resources") { await definitions.run() } }
             if let index = self.service.stored.podsByNode { group.addPart("pod index") { await index.run() } }
             if let encryption = self.encryption {
-                group.addPart("encryption at rest") { await encryption.run(self.baseStore) }
+                group.addPart("encryption at rest") {
+                    // The versions that an old key protects, or none, must not outlive the change by hours.
+                    await encryption.run(self.baseStore) { self.history.mark($0, isBarrier: true) }
+                }
             }
             let addresses = try await self.server.bind()
             let bootstrap = self.bootstrap(port: addresses.lazy.compactMap(\.port).first ?? 0)
@@ -259,6 +287,7 @@ package final class APIServer: Sendable {
             if let flow = self.flow { group.addPart("flow control") { await flow.run() } }
             group.addPart("object counts") { await self.counts.run() }
             group.addPart("resource metrics") { await self.usage.run() }
+            if let charts = self.charts { group.addPart("usage charts") { await charts.run() } }
             try await self.access.waitUntilFilled()
             try await self.webhooks?.waitUntilFilled()
             try await self.definitions?.waitUntilFilled()
@@ -286,6 +315,7 @@ package final class APIServer: Sendable {
             try await group.next()
             group.cancelAll()
         }
+        await self.history.close()
         await self.audit?.log.flush()
         await self.kubelets.shutdown()
         await self.access.servers.shutdown()

@@ -57,7 +57,7 @@ package struct HTTPAPITransport: APITransport {
     }
 
     /// Returns a transport that shares these connections and authenticates with a bearer token.
-    func bearing(_ token: String) -> HTTPAPITransport {
+    package func bearing(_ token: String) -> HTTPAPITransport {
         var transport = self
         transport.fixedHeaders.append("authorization", "Bearer \(token)")
         return transport

@@ -1,6 +1,7 @@
 # shellcheck shell=bash
 timeout 100 $M up $F --detach >/dev/null
 sudo() { "$@"; }
+mctl() { $MCTL "$@"; }
 martlet() { if [ $1 = restore ]; then $M "$@" $F; else $M "$@" --data-dir $D/data; fi; }
 mkdir -p $D/work $D/image/bin; cd $D/image; cp /bin/busybox bin; echo open > index.html
 tar -cf layer.tar bin index.html

@@ -37,6 +37,8 @@ extension NodeStatus {
             ("components", TextColumns(rows: grid).lines),
             ("API", self.process == nil ? [] : [self.apiFailure == nil ? "ready" : "does not serve"]),
             ("store", TextColumns(rows: self.store.map(Self.row)).lines),
+            ("history", self.history.map { [self.text($0)] } ?? []),
+            ("dashboard", self.dashboard.map { [$0] } ?? []),
             ("nodes", TextColumns(rows: nodes).lines + (self.nodes.count > Self.nodesMax ? [total] : [])),
             ("published", TextColumns(rows: ports).lines),
             ("certificates", [false, true].compactMap(self.firstExpiry)),
@@ -68,6 +70,11 @@ extension NodeStatus {
         return
             "the first \(ofAuthorities ? "CA " : "")\(rest < 0 ? "has expired" : "expires in \(TextColumns.age(rest))")"
             + " (\(first.name))"
+    }
+
+    private func text(_ history: History) -> String {
+        let reach = TextColumns.age(max(0, self.time &- history.begin))
+        return "the last \(reach), in \(history.bytes >> 20) of \(history.maxBytes >> 20) MiB"
     }
 
     private func text(_ record: Record?) -> String {

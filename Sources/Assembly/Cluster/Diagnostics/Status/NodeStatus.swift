@@ -1,3 +1,6 @@
+internal import Core
+internal import Documents
+
 /// The state of a node and its cluster, as `martlet status -o json` prints it. Times are seconds since the epoch.
 struct NodeStatus: Codable, Sendable {
     /// A process, or a component that runs in one.
@@ -47,6 +50,18 @@ struct NodeStatus: Codable, Sendable {
         var summary: String?
     }
 
+    /// The extent of the history of objects.
+    struct History: Codable, Sendable {
+        var begin: Int64
+        var bytes: Int64
+        var maxBytes: Int64
+
+        init(_ extent: JSONValue) {
+            self.begin = extent["oldest"]?["time"]?.string.flatMap(TimeText.decode(_:))?.seconds ?? 0
+            (self.bytes, self.maxBytes) = (extent["bytes"]?.integer ?? 0, extent["maxBytes"]?.integer ?? 0)
+        }
+    }
+
     /// A pod as the runtime knows it.
     struct Pod: Codable, Sendable {
         var namespace: String
@@ -70,6 +85,10 @@ struct NodeStatus: Codable, Sendable {
     var clockSkewSeconds: Int64?
     var store: [Member] = []
     var storeQuotaBytes: Int64?
+    /// Nil if the history is turned off, or the API does not serve.
+    var history: History?
+    /// The dashboard's URL, if the API server serves it.
+    var dashboard: String?
     var nodes: [Node] = []
     var certificates: [Certificate] = []
     /// True if the kubelet has requested its serving certificate, and has none so far. It does not listen until then.

@@ -1,3 +1,4 @@
+internal import APIServer
 internal import Core
 internal import Identity
 internal import KubernetesAPI
@@ -6,6 +7,7 @@ internal import Linux
 package import Logging
 internal import Runtime
 internal import Store
+internal import Transport
 internal import Wire
 
 /// Gathers the status of this machine's node (`martlet status`). All servers are asked at the same time.
@@ -101,12 +103,18 @@ package struct StatusSurvey: Sendable {
         async let inventory = try? self.node.inventory()
         async let nodes = try? self.node.askAPI { [options] in try await Self.nodes($0, options: options) }
         async let failure = self.apiFailure()
+        async let history = try? self.node.askAPI {
+            try await NodeStatus.History($0.json(APIRequest(path: "/martlet/history")))
+        }
         (status.store, status.clockSkewSeconds, status.nodes) = await (store, skew, nodes ?? [])
         status.apiFailure = await failure
-        if self.options.externalStore == nil, !self.options.isWorker {
-            status.storeQuotaBytes = Int64(
-                self.options.storeQuotaBytes ?? StoreMemberConfiguration(dataDirectory: "").quotaBytes
-            )
+        if !self.options.isWorker {
+            status.storeQuotaBytes = self.options.builtInStoreQuotaBytes
+            status.history = await history
+            if self.options.servesDashboard {
+                let endpoint = HTTPEndpoint.tcp(host: self.options.nodeAddress, port: self.options.securePort)
+                status.dashboard = "https://\(endpoint)\(APIServer.dashboardPath)"
+            }
         }
         let answer = await inventory
         if answer == nil {

@@ -3,6 +3,8 @@
 /// It decides by the groups in the certificates of `martlet up`, so that a user who merely has the name of a Kubernetes
 /// component gets exactly the permissions of that component's roles.
 struct ComponentAuthorizer: Authorizer {
+    /// The path of the history's extent. It shows only revisions and times, so every known user may read it.
+    static let historyPath = "/martlet/history"
     /// The cluster's DNS.
     private static let dns = "martlet:dns"
     private static let reading: Set<String> = ["get", "list", "watch"]
@@ -11,6 +13,9 @@ struct ComponentAuthorizer: Authorizer {
     func decide(_ request: AuthorizationRequest) async throws -> AuthorizationDecision {
         let groups = request.user.groups
         if groups.contains(User.mastersGroup) { return .allowed() }
+        if !request.isResourceRequest, request.path == Self.historyPath, groups.contains(User.authenticatedGroup) {
+            return .allowed()
+        }
         return groups.contains(Self.dns) && Self.isNeededByDNS(request) ? .allowed() : .noOpinion
     }
 

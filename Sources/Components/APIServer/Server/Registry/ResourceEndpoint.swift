@@ -6,9 +6,10 @@ struct ResourceEndpoint: Sendable {
     let service: ResourceService
     let subresources: SubresourceRouter
 
-    func respond(_ request: ServerRequest) async throws -> ServerResponse {
+    /// - Parameter past: the earlier state of the store that a get or a list is to read.
+    func respond(_ request: ServerRequest, past: PastStore? = nil) async throws -> ServerResponse {
         if let response = try await self.subresources.respondToVirtual(request) { return response }
-        let call = try self.service.resolve(request)
+        let call = try self.service.resolve(request, past: past)
         guard call.subresource.isEmpty else { return try await self.subresources.respond(call) }
         if let warning = call.definition.custom?.warning { request.notes.warn(warning) }
         guard let verb = Verb(rawValue: request.info.verb), call.definition.verbs.contains(verb) else {

@@ -39,7 +39,7 @@ final class ResourceService: Sendable {
     var store: any KeyValueStore { self.stored.store }
 
     /// Resolves a request's path to a resource.
-    func resolve(_ request: ServerRequest) throws -> ResourceCall {
+    func resolve(_ request: ServerRequest, past: PastStore? = nil) throws -> ResourceCall {
         let info = request.info
         let name = GroupVersionResource(group: info.group, version: info.version, resource: info.resource)
         guard let definition = self.resources.resource(name) else { throw StatusError.unknownPath }
@@ -59,12 +59,13 @@ final class ResourceService: Sendable {
             request: request,
             namespace: definition.isNamespaced ? info.namespace : "",
             name: info.name,
-            subresource: info.subresource
+            subresource: info.subresource,
+            past: past
         )
     }
 
     func objects(of call: ResourceCall) -> ResourceStorage {
-        self.stored.objects(call.codec)
+        self.stored.objects(call.codec, in: call.past)
     }
 
     func encoder(_ call: ResourceCall, _ representation: Representation) -> ObjectEncoder {

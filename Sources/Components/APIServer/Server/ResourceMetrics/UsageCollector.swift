@@ -78,16 +78,21 @@ final class UsageCollector: Sendable {
     }
 
     private func read(_ node: CoreV1.Node) async {
-        let name = node.metadata.name
+        let reading = await self.scrape(node)
+        self.state.withLock { $0.rounds.note(reading, of: node.metadata.name) }
+        self.openIfSettled()
+    }
+
+    /// Asks a node's kubelet for its usage. A failure is logged, and gives nil.
+    func scrape(_ node: CoreV1.Node) async -> KubeletReading? {
         do {
             let reading = try await self.ask(node)
-            self.state.withLock { $0.rounds.note(reading, of: name) }
-            self.logger.succeeded(to: "scrape kubelet resource metrics", name)
+            self.logger.succeeded(to: "scrape kubelet resource metrics", node.metadata.name)
+            return reading
         } catch {
-            self.state.withLock { $0.rounds.note(nil, of: name) }
-            self.logger.failed(to: "scrape kubelet resource metrics", name, cause: error)
+            self.logger.failed(to: "scrape kubelet resource metrics", node.metadata.name, cause: error)
+            return nil
         }
-        self.openIfSettled()
     }
 
     private func ask(_ node: CoreV1.Node) async throws -> KubeletReading {

@@ -14,6 +14,7 @@ final class APIRouter: Sendable {
     let aggregated: AggregatedEndpoint?
     let customMetrics: CustomMetricsEndpoint
     let resources: ResourceEndpoint
+    let history: HistoryEndpoint
     let discovery: DiscoveryEndpoint
     let health: HealthEndpoint
     let issuer: IssuerEndpoint
@@ -30,6 +31,7 @@ final class APIRouter: Sendable {
         aggregated: AggregatedEndpoint?,
         customMetrics: CustomMetricsEndpoint,
         resources: ResourceEndpoint,
+        history: HistoryEndpoint,
         discovery: DiscoveryEndpoint,
         health: HealthEndpoint,
         issuer: IssuerEndpoint,
@@ -45,6 +47,7 @@ final class APIRouter: Sendable {
         self.aggregated = aggregated
         self.customMetrics = customMetrics
         self.resources = resources
+        self.history = history
         self.discovery = discovery
         self.health = health
         self.issuer = issuer
@@ -72,8 +75,10 @@ final class APIRouter: Sendable {
             request.notes.audit(self.audit?.begin(request, peer))
             let user = try await Impersonation(authorizer: self.authorizer).user(of: request)
             if user != request.user { request.notes.audit?.impersonates(user) }
+            let author = user == request.user ? user.name : "\(request.user.name) as \(user.name)"
             request.user = user
-            return try await self.respondInTurn(request)
+            guard request.method != "GET" else { return try await self.respondInTurn(request) }
+            return try await StoreHistory.$user.withValue(author) { try await self.respondInTurn(request) }
         } catch {
             return StatusResponse.make(error, for: request)
         }
@@ -127,6 +132,7 @@ final class APIRouter: Sendable {
         guard decision.isAllowed else {
             throw question.forbidden(decision.reason)
         }
+        if let response = try await self.history.respond(request) { return response }
         if let response = await self.aggregated?.respond(request) { return response }
         if request.info.isResourceRequest {
             let info = request.info

@@ -13,6 +13,7 @@ struct HTTPAPIHandler: HTTPHandler {
 
     let router: APIRouter
     let metrics: RequestMetrics
+    let dashboard: (any HTTPHandler)?
     /// Request timeout; watches and streams are exempt.
     let timeout: Duration
     let clock: any WallClock
@@ -20,6 +21,9 @@ struct HTTPAPIHandler: HTTPHandler {
     let makeUID: @Sendable () -> String
 
     func handle(_ request: HTTPServerRequest, _ response: HTTPResponseWriter) async {
+        if let dashboard, (request.head.path + "/").hasPrefix(APIServer.dashboardPath) {
+            return await dashboard.handle(request, response)
+        }
         let apiRequest = self.request(request)
         // This breaks the reference cycle from the audit record through the request and its notes.
         defer { apiRequest.notes.audit(nil) }

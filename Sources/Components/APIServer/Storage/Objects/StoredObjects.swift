@@ -45,19 +45,20 @@ struct StoredObjects: Sendable {
         return StorageCodec(self.resources.resource(of: stored) ?? definition)
     }
 
-    func objects(_ codec: StorageCodec) -> ResourceStorage {
+    /// - Parameter past: the store to use instead of the usual one, to read earlier versions.
+    func objects(_ codec: StorageCodec, in past: (any KeyValueStore)? = nil) -> ResourceStorage {
         let isEvents = codec.definition.kind == "Event" && codec.definition.group.isEmpty
         return ResourceStorage(
-            store: self.store(of: codec),
+            store: self.converting(past ?? self.store, for: codec),
             codec: codec,
             leases: isEvents ? self.eventLeases : nil,
-            index: codec.keys == self.podsByNode?.codec.keys ? self.podsByNode : nil
+            index: past == nil && codec.keys == self.podsByNode?.codec.keys ? self.podsByNode : nil
         )
     }
 
     /// The store of a resource's objects, in the requested version.
-    private func store(of codec: StorageCodec) -> any KeyValueStore {
-        guard let custom = codec.definition.custom, let webhook = custom.converter else { return self.store }
+    private func converting(_ store: any KeyValueStore, for codec: StorageCodec) -> any KeyValueStore {
+        guard let custom = codec.definition.custom, let webhook = custom.converter else { return store }
         let converter = CustomConverter(
             definition: codec.definition,
             custom: custom,
@@ -65,7 +66,7 @@ struct StoredObjects: Sendable {
             servers: self.servers,
             services: WebhookServices(stored: self)
         )
-        return ConvertedStore(base: self.store, converter: converter)
+        return ConvertedStore(base: store, converter: converter)
     }
 
     /// The objects of a kind.

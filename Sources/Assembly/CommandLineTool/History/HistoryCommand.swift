@@ -1,0 +1,111 @@
+internal import APIRules
+internal import ArgumentParser
+internal import Core
+internal import Documents
+internal import KubernetesClient
+
+/// `mctl history TYPE[/NAME]`: who changed what, and when.
+struct HistoryCommand: SessionCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "history",
+        abstract: "Show who changed objects, when and how.",
+        discussion: """
+            Examples:
+
+              mctl history deployment/web                   Its changes, even if it is deleted.
+              mctl history deployment/web --revision 4711   One of them in full.
+              mctl history configmaps,secrets --since 1h    Those of all objects of these types.
+            """
+    )
+
+    private static let fieldsShown = 3
+
+    @OptionGroup(title: "Connection") var global: GlobalOptions
+    @OptionGroup var selectors: SelectorOptions
+    @Argument(help: "TYPE [NAME ...] or TYPE/NAME ...") var targets: [String] = []
+    @Option(help: "Only the changes after \(Moment.help).") var since: String?
+    @Option(help: "Show the differences that the change with this revision has made.") var revision: Int64?
+    @Option(help: "The number of changes to show, from the newest back.") var limit = 50
+    @Flag(help: "Also show changes to only the status, the finalizers or the owners.") var showStatus = false
+    @Option(name: .shortAndLong, help: "Output format.") var output: WhyCommand.Format?
+
+    func run(_ session: Session) async throws {
+        guard !self.targets.isEmpty else {
+            throw CommandError.usage("name a type or an object, such as deployments", of: "history")
+        }
+        guard self.limit > 0, self.limit < .max else { throw CommandError("--limit must be a number above 0") }
+        guard self.revision == nil || self.since == nil else {
+            throw CommandError("--revision and --since exclude each other")
+        }
+        var (start, failures) = (Int64(0), [any Error]())
+        if let revision {
+            start = try await session.revision(at: .revision(revision)) - 1
+        } else if let since {
+            start = try await session.revision(at: try Moment(since, flag: "--since"), isStart: true)
+        } else {
+            try await session.historyExtent()
+        }
+        let selection = ObjectSelection(arguments: self.targets, selectors: self.selectors, listsByDefault: true)
+        let queries = try await selection.queries(session, failures: &failures)
+        var changes: [PastChange] = []
+        for query in queries {
+            await failures.collect {
+                changes += try await session.changes(query, since: start, count: self.limit + 1) { change in
+                    self.revision.map { $0 == change.revision } ?? (self.showStatus || change.isNotable)
+                }
+            }
+        }
+        changes.sort { $0.revision < $1.revision }
+        if changes.count > self.limit {
+            session.terminal.writeError("There are earlier changes, which a larger --limit shows.\n")
+        }
+        if !changes.isEmpty || failures.isEmpty {
+            try self.show(
+                changes.suffix(self.limit),
+                isOfOne: queries.count == 1 && queries[0].request.name != nil,
+                session
+            )
+        }
+        try failures.throwAll()
+    }
+
+    private func show(_ changes: [PastChange], isOfOne: Bool, _ session: Session) throws {
+        if self.output == .json {
+            return session.terminal.write(lines: [ObjectPrinter.indented(["changes": .array(changes.map(\.json))])])
+        }
+        if let revision {
+            guard let change = changes.first else {
+                throw CommandError("revision \(revision) has not changed \(self.targets.joined(separator: " "))")
+            }
+            let sides = [change.previous, change.object].map { $0?.json ?? .null }
+            let status = try ObjectComparison(labels: ["BEFORE", "AFTER"]).run([(change.subject, sides)])
+            guard status > 1 else { return }
+            throw ExitCode(status)
+        }
+        guard !changes.isEmpty else { return session.terminal.writeError("No changes found in the history.\n") }
+        let now = SystemWallClock().now().secondsSinceEpoch
+        let rows = changes.map { change in
+            let age = change.json.time("time").map { HumanDuration.text(.seconds(max(0, now - $0))) }
+            let cells = [
+                "\(change.revision)", age ?? "<unknown>", change.json["user"]?.string ?? "<unknown>",
+                change.manager ?? "<none>",
+            ]
+            let place = self.selectors.allNamespaces ? [change.subject.namespace ?? ""] : []
+            return (cells + place + (isOfOne ? [] : [change.subject.shortTitle]) + [self.summary(of: change)]).map(
+                Cause.clean
+            )
+        }
+        let titles =
+            ["REVISION", "AGE", "USER", "MANAGER"] + (self.selectors.allNamespaces ? ["NAMESPACE"] : [])
+            + (isOfOne ? [] : ["OBJECT"]) + ["CHANGE"]
+        session.terminal.write(TabWriter.table.format(rows: [titles] + rows))
+    }
+
+    private func summary(of change: PastChange) -> String {
+        guard let old = change.previous, let new = change.object, !change.beginsDeletion else { return change.verb }
+        let (before, after) = change.isEssential ? (old.essence, new.essence) : (old.json, new.json)
+        let fields = Manifest.differences(from: before, to: after, isSecret: change.resource.isSecret)
+        let rest = fields.count > Self.fieldsShown ? ["and \(fields.count - Self.fieldsShown) more"] : []
+        return (fields.prefix(Self.fieldsShown) + rest).joined(separator: ", ").nonEmpty ?? change.verb
+    }
+}

@@ -1,0 +1,52 @@
+internal import Core
+internal import Documents
+
+// The parts of an object that people change, apart from those that the cluster keeps itself.
+extension Manifest {
+    /// Owners and finalizers are among these, because stale ones would get an object deleted, or keep it forever.
+    private static let bookkeeping =
+        [
+            "uid", "resourceVersion", "generation", "creationTimestamp", "deletionTimestamp",
+            "deletionGracePeriodSeconds",
+            "managedFields", "finalizers", "ownerReferences",
+        ].map { "metadata." + $0 } + ["status"]
+    private static let rolloutCounters = [
+        "deployment.kubernetes.io/revision", "deprecated.daemonset.template.generation",
+    ]
+
+    /// The object without its status and bookkeeping.
+    var essence: JSONValue { self.withBookkeeping(of: .null).json }
+
+    /// Returns the object with the status and bookkeeping of another version.
+    func withBookkeeping(of other: JSONValue) -> Manifest {
+        var result = self
+        for path in Self.bookkeeping { result.json[at: path] = other[at: path] }
+        for key in Self.rolloutCounters {
+            result.json[at: "metadata.annotations", key: key] = other[at: "metadata.annotations", key: key]
+        }
+        if result.json.members("metadata.annotations").isEmpty { result.json[at: "metadata.annotations"] = nil }
+        return result
+    }
+
+    /// Describes the fields in which two versions differ, such as `spec.replicas: 1 → 3`. Values that are long or
+    /// secret are left out.
+    static func differences(from old: JSONValue, to new: JSONValue, isSecret: Bool, path: String = "") -> [String] {
+        guard old != new, path != "metadata.managedFields", path != "metadata.resourceVersion",
+            path != "metadata.annotations." + Self.lastAppliedKey
+        else { return [] }
+        if [old, new].allSatisfy({ $0.object != nil || $0 == .null }) {
+            let keys = (old.members("") + new.members("")).map(\.key).distinct.sorted()
+            return keys.flatMap { key in
+                let inner = path.isEmpty ? key : "\(path).\(key)"
+                return Self.differences(from: old[key] ?? .null, to: new[key] ?? .null, isSecret: isSecret, path: inner)
+            }
+        }
+        if let before = old.array, let after = new.array, before.count == after.count {
+            return before.indices.flatMap {
+                Self.differences(from: before[$0], to: after[$0], isSecret: isSecret, path: "\(path)[\($0)]")
+            }
+        }
+        let texts = [old, new].map { $0 == .null ? "<none>" : $0.text }
+        return [isSecret || texts.contains { $0.utf8.count > 48 } ? path : "\(path): \(texts[0]) → \(texts[1])"]
+    }
+}

@@ -1,0 +1,79 @@
+internal import Core
+internal import Documents
+internal import KubernetesClient
+
+/// One write of an object, as the API server's history has it.
+struct PastChange: Sendable {
+    let resource: ServedResource
+    /// The server's record, with `revision`, `time`, `user`, `type`, `object` and `previous`.
+    let json: JSONValue
+
+    var revision: Int64 { self.json["revision"]?.integer ?? 0 }
+    /// The object after the write; nil for a deletion.
+    var object: Manifest? { self.manifest("object") }
+    /// The object before the write; nil for a creation.
+    var previous: Manifest? { self.manifest("previous") }
+    var subject: Manifest { self.object ?? self.previous ?? Manifest(resource: self.resource, json: [:]) }
+
+    /// False if the write has changed only the status, or metadata that the cluster keeps itself.
+    var isEssential: Bool { self.object?.essence != self.previous?.essence }
+
+    /// True for the request to delete an object that has finalizers or a grace period. A controller completes that.
+    var beginsDeletion: Bool { self.object?.isBeingDeleted == true && self.previous?.isBeingDeleted == false }
+
+    /// True for the writes that a history shows by default.
+    var isNotable: Bool { self.beginsDeletion || self.isEssential }
+
+    var verb: String {
+        if self.beginsDeletion { return "marked for deletion" }
+        return self.object == nil ? "deleted" : self.previous == nil ? "created" : "changed"
+    }
+
+    /// The field manager of the write, such as `helm`: that of the only entry that the write has added or renewed.
+    var manager: String? {
+        let before = Set(self.previous?.json.list("metadata.managedFields").map(Self.stamp) ?? [])
+        let renewed = self.object?.json.list("metadata.managedFields").filter { !before.contains(Self.stamp($0)) } ?? []
+        return renewed.count == 1 ? renewed[0].text("manager").nonEmpty : nil
+    }
+
+    /// "revision 4711 by ada", for messages.
+    var origin: String {
+        "revision \(self.revision)" + (self.json["user"]?.string.map { " by \(Cause.clean($0))" } ?? "")
+    }
+
+    private static func stamp(_ entry: JSONValue) -> [String] {
+        ["manager", "operation", "subresource", "time"].map(entry.text)
+    }
+
+    private func manifest(_ member: String) -> Manifest? {
+        self.json.has(member) ? Manifest(resource: self.resource, json: self.json[member] ?? .null) : nil
+    }
+}
+
+extension Session {
+    /// Returns the newest changes that a filter accepts, with the oldest first.
+    /// - Parameter since: the revision after which to look; by default all that the history has.
+    func changes(
+        _ query: ObjectSelection.Query,
+        since: Int64 = 0,
+        count: Int,
+        where isWanted: (PastChange) -> Bool
+    ) async throws -> [PastChange] {
+        var (found, until) = ([PastChange](), Int64.max)
+        while true {
+            var request = query.request
+            request.query += [
+                ("history", "true"), ("sinceRevision", "\(since)"), ("untilRevision", "\(until)"), ("limit", "100"),
+            ]
+            let page = try await self.client.json(request)
+            guard let changes = page["changes"]?.array?.map({ PastChange(resource: query.resource, json: $0) }) else {
+                throw CommandError("\(query.resource.plural) have no history, because they are not kept in the store")
+            }
+            found = changes.filter(isWanted) + found
+            guard found.count < count, page["more"] == true, let first = changes.first,
+                (1...until).contains(first.revision)
+            else { return Array(found.suffix(count)) }
+            until = first.revision - 1
+        }
+    }
+}

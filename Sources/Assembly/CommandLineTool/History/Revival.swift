@@ -1,0 +1,83 @@
+internal import Core
+internal import Documents
+internal import KubernetesAPI
+internal import KubernetesClient
+
+/// A deleted object, made fit to be created again. It gets a new UID, so all that refers to the old one has to go.
+struct Revival {
+    private static let jobLabels = ["controller-uid", "batch.kubernetes.io/controller-uid"]
+    private static let bindingAnnotations = [
+        "pv.kubernetes.io/", "volume.kubernetes.io/", "volume.beta.kubernetes.io/storage-provisioner",
+    ]
+
+    private(set) var object: Manifest
+    /// The things that do not come back with the object.
+    private(set) var warnings: [String] = []
+
+    /// - Throws: `CommandError` for an object that a controller has made.
+    init(_ deleted: Manifest, _ session: Session) async throws {
+        let owners = deleted.json.list("metadata.ownerReferences")
+        if let owner = owners.first(where: { $0["controller"] == true }) {
+            let title = Cause.clean("\(owner.text("kind").lowercased())/\(owner.text("name"))")
+            throw CommandError(
+                "\(deleted.title) belonged to \(title), which makes what it needs. "
+                    + "If that is gone too, undo its deletion"
+            )
+        }
+        self.object = deleted.withBookkeeping(of: .null)
+        if !owners.isEmpty { self.warnings.append("it has no owners any more, since theirs may be other UIDs by now") }
+        switch deleted.resource.objectPrefix {
+        case "job.batch": self.reviveJob()
+        case "persistentvolumeclaim": try await self.reviveClaim(session)
+        // A volume that is bound to a claim which is gone would be reclaimed, and its data deleted.
+        case "persistentvolume": self.remove("spec.claimRef.uid", "spec.claimRef.resourceVersion")
+        case "pod": self.remove("spec.nodeName", "spec.ephemeralContainers")
+        case "namespace":
+            let command = "\(MctlCommand.name) history all,configmaps,secrets -n \(deleted.name)"
+            self.warnings.append("it is empty. `\(command)` shows what else to undo")
+        case "customresourcedefinition.apiextensions.k8s.io":
+            self.warnings.append(
+                "its objects are not back. `\(MctlCommand.name) history \(deleted.name) -A` shows them"
+            )
+        default: break
+        }
+    }
+
+    private mutating func remove(_ paths: String...) {
+        for path in paths { self.object.json[at: path] = nil }
+    }
+
+    private mutating func reviveJob() {
+        self.warnings.append("the Job runs again")
+        guard self.object.json[at: "spec.manualSelector"] != true else { return }
+        self.remove("spec.selector")
+        for path in ["metadata.labels", "spec.template.metadata.labels"] {
+            for key in Self.jobLabels { self.object.json[at: path, key: key] = nil }
+        }
+    }
+
+    private mutating func reviveClaim(_ session: Session) async throws {
+        for member in self.object.json.members("metadata.annotations")
+        where Self.bindingAnnotations.contains(where: member.key.hasPrefix) {
+            self.object.json[at: "metadata.annotations", key: member.key] = nil
+        }
+        guard let name = self.object.json.text("spec.volumeName").nonEmpty else { return }
+        let volumes = GroupVersionResource(group: "", version: "v1", resource: "persistentvolumes")
+        do {
+            guard let volume = try await session.find(APIRequest(.get, volumes, name: name)),
+                volume.text("spec.persistentVolumeReclaimPolicy") != "Delete"
+            else {
+                self.remove("spec.volumeName")
+                return self.warnings.append(
+                    "its volume \(name) was deleted with it, so it gets an empty one. The data is only in a backup"
+                )
+            }
+        } catch let error as StatusError where error.isForbidden {
+            // The claim keeps the name, which is right if the volume was retained, and harmless if not.
+        }
+        self.warnings.append(
+            "it is bound once its volume is released from the former claim: "
+                + #"\#(MctlCommand.name) patch pv \#(name) -p '{"spec":{"claimRef":{"uid":null}}}'"#
+        )
+    }
+}

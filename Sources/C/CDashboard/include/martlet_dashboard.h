@@ -1,0 +1,5 @@
+#pragma once
+
+/// Returns the text of a file in Sources/Components/Dashboard/Web, by its path below that folder. The text ends with a
+/// zero byte and is never freed. Returns NULL if there is no such file.
+const char *martlet_dashboard_file(const char *path);

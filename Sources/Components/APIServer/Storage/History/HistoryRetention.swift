@@ -1,0 +1,13 @@
+/// The limits on the earlier versions of objects that the store keeps for `mctl history`, `undo` and `get --at`.
+package struct HistoryRetention: Hashable, Sendable {
+    /// The age up to which versions are kept; zero turns the history off.
+    package var duration: Duration
+    /// The approximate size of all earlier versions, beyond which the oldest are dropped sooner.
+    package var bytesMax: Int64
+
+    /// Creates the limits, by default those of a cluster that has no such settings.
+    package init(duration: Duration = .seconds(6 * 3600), bytesMax: Int64 = 128 << 20) {
+        self.duration = duration
+        self.bytesMax = bytesMax
+    }
+}

@@ -1,0 +1,55 @@
+internal import Store
+internal import Synchronization
+
+/// The store as ordinary requests see it. Their writes enter the history's journal. Their reads of old revisions fail
+/// when they would in Kubernetes, although the store keeps those revisions for longer.
+struct RecordedStore: StoreLayer {
+    let history: StoreHistory
+
+    var base: any KeyValueStore { self.history.store }
+
+    func get(_ key: [UInt8], revision: Int64) async throws -> ReadOutcome {
+        try await self.base.get(key, revision: self.recent(revision))
+    }
+
+    func list(start: [UInt8], end: [UInt8], limit: Int, revision: Int64) async throws -> ListPage {
+        try await self.base.list(start: start, end: end, limit: limit, revision: self.recent(revision))
+    }
+
+    func show(
+        start: [UInt8],
+        end: [UInt8],
+        revision: Int64,
+        _ body: (_ key: Span<UInt8>, _ value: Span<UInt8>, _ modRevision: Int64) -> Bool
+    ) async throws -> Int64? {
+        try await self.base.show(start: start, end: end, revision: self.recent(revision), body)
+    }
+
+    func watch(start: [UInt8], end: [UInt8], from revision: Int64) async throws -> StoreWatch {
+        try await self.base.watch(start: start, end: end, from: self.recent(revision))
+    }
+
+    func put(_ key: [UInt8], _ value: [UInt8], expectedModRevision: Int64?, lease: Int64) async throws -> PutOutcome {
+        let outcome = try await self.base.put(key, value, expectedModRevision: expectedModRevision, lease: lease)
+        if case .stored(let revision) = outcome {
+            // The former version was about as large. A value with a lease becomes history without a further write.
+            let supersedes = expectedModRevision != 0 || lease != 0
+            self.history.record(key, revision: revision, superseded: supersedes ? value.count : 0)
+        }
+        return outcome
+    }
+
+    func delete(_ key: [UInt8], expectedModRevision: Int64?) async throws -> DeleteOutcome {
+        let outcome = try await self.base.delete(key, expectedModRevision: expectedModRevision)
+        if case .deleted(let previous, let revision) = outcome {
+            self.history.record(key, revision: revision, superseded: previous.value.count)
+        }
+        return outcome
+    }
+
+    private func recent(_ revision: Int64) throws(StoreError) -> Int64 {
+        let horizon = self.history.horizon.load(ordering: .relaxed)
+        guard revision > 0, revision < horizon else { return revision }
+        throw StoreError(.compacted, "required revision has been compacted", compactRevision: horizon)
+    }
+}

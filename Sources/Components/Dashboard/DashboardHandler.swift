@@ -1,0 +1,100 @@
+internal import Core
+internal import Documents
+internal import KubernetesAPI
+internal import KubernetesClient
+internal import NIOCore
+internal import Synchronization
+package import Transport
+
+/// Serves the dashboard: its pages, its sign-in, and the requests that the pages make. `README.md` has the protocol.
+package final class DashboardHandler: HTTPHandler {
+    /// The place at which the dashboard is served.
+    package enum Site: Sendable {
+        /// By `mctl dashboard`, without TLS on a loopback port.
+        case local(port: @Sendable () -> Int)
+        /// By the API server, below a path that ends with a slash.
+        case served(path: String, login: OpenIDLogin?)
+    }
+
+    /// Each explanation lists whole namespaces, so only a few run at a time.
+    private static let explanationsMax = 2
+
+    let site: Site
+    let backend: any DashboardBackend
+    let context: String
+    let namespace: String
+    let files: WebFiles
+    private let streams = StreamMultiplexer()
+    private let explanations = Atomic(0)
+
+    /// - Parameters:
+    ///   - context: the name that the pages show for the cluster.
+    ///   - namespace: the namespace for a user who may not list them.
+    ///   - directory: the pages to serve instead of those that are compiled in.
+    package init(
+        _ site: Site,
+        backend: any DashboardBackend,
+        context: String,
+        namespace: String = "default",
+        directory: String? = nil
+    ) {
+        (self.site, self.backend, self.context, self.namespace) = (site, backend, context, namespace)
+        self.files = WebFiles(directory: directory)
+    }
+
+    var root: String { if case .served(let path, _) = self.site { path } else { "/" } }
+
+    package func handle(_ request: HTTPServerRequest, _ response: HTTPResponseWriter) async {
+        let exchange = PageExchange(request: request, response: response, root: self.root)
+        response.limitStalls()
+        do {
+            try await self.route(exchange)
+        } catch {
+            await exchange.fail(error)
+        }
+    }
+
+    private func route(_ exchange: PageExchange) async throws {
+        let head = exchange.request.head
+        // A site whose DNS name has been rebound to this machine still sends its own name.
+        if case .local = self.site, HTTPURL("http://\(head.authority)/")?.isLoopback != true {
+            throw StatusError(.forbidden, "the dashboard answers only at localhost, not at \(head.authority)")
+        }
+        guard head.path.hasPrefix(self.root) else { return try await exchange.redirect(to: self.root) }
+        switch (head.method, exchange.path) {
+        case ("GET", "session"): try await self.describeSession(exchange)
+        case ("POST", "session"): try await self.signIn(exchange)
+        case ("DELETE", "session"): try await self.signOut(exchange)
+        case ("POST", "open"): try await self.open(exchange)
+        case ("GET", "oidc/start"): try await self.startLogin(exchange)
+        case ("GET", "callback"): try await self.finishLogin(exchange)
+        case ("GET", "why"): try await self.explain(exchange)
+        case ("POST", "streams"):
+            let token = try self.token(of: exchange)
+            try await self.streams.serve(exchange, client: try self.backend.client(for: token), owner: token)
+        case (_, let path) where path.hasPrefix(APIRelay.prefix):
+            try await APIRelay.forward(exchange, to: try self.backend.client(for: try self.token(of: exchange)))
+        case ("GET", let path): try await self.files.send(path.isEmpty ? "index.html" : path, to: exchange)
+        default: throw StatusError.methodNotAllowed
+        }
+    }
+
+    private func explain(_ exchange: PageExchange) async throws {
+        let token = try self.token(of: exchange)
+        try await self.check(token, of: exchange)
+        var arguments = ["--output=json", "--no-probe"]
+        if let namespace = exchange.query["namespace"] { arguments.append("--namespace=\(namespace)") }
+        if let object = exchange.query["object"] {
+            arguments += ["--", object]
+        } else if exchange.query["namespace"] == nil {
+            arguments.append("--all-namespaces")
+        }
+        let running = self.explanations.add(1, ordering: .relaxed).newValue
+        defer { self.explanations.subtract(1, ordering: .relaxed) }
+        guard running <= Self.explanationsMax else {
+            throw StatusError.tooManyRequests("other explanations are under way; try again", retryAfterSeconds: 1)
+        }
+        exchange.response.cancelHandler(after: .seconds(60))
+        try await exchange.send(ByteBuffer(bytes: try await self.backend.why(arguments, token: token)))
+    }
+}

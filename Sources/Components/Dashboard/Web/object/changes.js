@@ -1,0 +1,72 @@
+/** @file The tab that says who changed an object, when, and how. */
+
+import { explainHistoryError, readChanges } from '../api/history.js';
+import { h, render } from '../core/dom.js';
+import { age, clock } from '../core/format.js';
+import { haveSameIntent, intentOf } from '../model/yaml.js';
+import { difference } from '../widgets/code.js';
+import { checkbox, command, emptyState, loadingState } from '../widgets/parts.js';
+
+const verbs = { ADDED: 'created', MODIFIED: 'changed', DELETED: 'deleted' };
+const longestList = 50;
+
+const isOnlyStatus = ({ type, previous, object }) =>
+  type === 'MODIFIED' && previous && object && haveSameIntent(previous, object);
+
+export function showChanges(view, subject) {
+  let [answer, error, seenVersion, isReading, showsStatus] = [null, null, null, false, false];
+
+  async function read() {
+    isReading = true;
+    try {
+      const { changes, more } = await readChanges(subject.kind, subject.identity);
+      const judged = (changes ?? []).map((change) => ({ ...change, isOnlyStatus: isOnlyStatus(change) }));
+      [answer, error] = [{ changes: judged.reverse(), more }, null];
+    } catch (failure) {
+      error = failure;
+    }
+    // A rollout changes the status many times a second.
+    setTimeout(() => {
+      isReading = false;
+      view.redraw();
+    }, 1000);
+    view.redraw();
+  }
+
+  function entry({ revision, time, user, type, object, previous }) {
+    const [before, after] = (type === 'DELETED' ? [previous ?? object, null] : [previous, object])
+      .map((version) => version && (showsStatus ? version : intentOf(version)));
+    return h('details.card.change', { key: revision, open: type === 'MODIFIED' },
+      h('summary', {},
+        h('span.chip', { class: verbs[type] }, verbs[type]),
+        h('strong', {}, user ?? 'Unknown user'),
+        h('span.muted', {}, time && `${clock(time)} (${age(time)} ago) · `, `revision ${revision}`)),
+      difference(before, after, subject.conceals));
+  }
+
+  function toggleStatus(isOn) {
+    showsStatus = isOn;
+    view.drawNow();
+  }
+
+  view.draw(() => {
+    const version = subject.present?.metadata.resourceVersion;
+    if (!isReading && (version !== seenVersion || error?.isOutage)) {
+      seenVersion = version;
+      read();
+    }
+    if (!answer) {
+      const state = error ? emptyState('No history', explainHistoryError(error), 'history') : loadingState();
+      return render(view.root, h('div.card', {}, state));
+    }
+    const changes = answer.changes.filter((change) => showsStatus || !change.isOnlyStatus);
+    const canUndo = changes.some(({ type, isOnlyStatus }) => type !== 'ADDED' && !isOnlyStatus);
+    render(view.root,
+      h('div.toolbar', {},
+        canUndo && [h('span.muted', {}, 'To take back the latest change:'), command(subject.undoCommand)],
+        checkbox('Include the status', showsStatus, toggleStatus)),
+      changes.slice(0, longestList).map(entry),
+      !changes.length && h('div.card', {}, emptyState('No changes', 'As far back as the history reaches.', 'history')),
+      (answer.more || changes.length > longestList) && h('p.footnote', {}, 'Earlier changes are not shown.'));
+  });
+}

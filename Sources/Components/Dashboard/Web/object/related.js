@@ -1,0 +1,67 @@
+/** @file The tab with the objects that an object belongs to, uses, owns or is used by. */
+
+import { kindOfReference, kinds } from '../api/kinds.js';
+import { h, render } from '../core/dom.js';
+import { healthOf } from '../model/health.js';
+import { referencesOf, selects } from '../model/relations.js';
+import { badge, card, emptyState, loadingState, objectLink } from '../widgets/parts.js';
+
+const longestList = 100;
+
+/** The kinds among which to look for the objects that point at an object of some kind. */
+const neighbours = {
+  pods: [kinds.services],
+  'deployments.apps': [kinds.replicasets, kinds.services],
+  'statefulsets.apps': [kinds.pods, kinds.services, kinds.persistentvolumeclaims],
+  'daemonsets.apps': [kinds.pods, kinds.services],
+  'replicasets.apps': [kinds.pods, kinds.services],
+  'jobs.batch': [kinds.pods],
+  'cronjobs.batch': [kinds.jobs],
+  services: [kinds.ingresses],
+  'ingresses.networking.k8s.io': [],
+  secrets: [kinds.pods, kinds.ingresses],
+  configmaps: [kinds.pods],
+  serviceaccounts: [kinds.pods],
+  persistentvolumeclaims: [kinds.pods],
+  persistentvolumes: [],
+  'storageclasses.storage.k8s.io': [kinds.persistentvolumeclaims, kinds.persistentvolumes],
+  nodes: [kinds.pods],
+};
+
+/** What the controller of a custom resource usually makes. */
+const usualDependents = [kinds.deployments, kinds.statefulsets, kinds.jobs, kinds.pods, kinds.services];
+
+function section(title, entries) {
+  return entries.length > 0 && card(title,
+    h('ul.plain', {}, entries.slice(0, longestList).map(({ kind, kindName = kind.name, object, ...identity }) =>
+      h('li', {}, h('span', {}, h('span.muted', {}, kindName, ' '), objectLink(kind, identity)),
+        object && badge(healthOf(kind, object))))),
+    entries.length > longestList && h('p.footnote', {}, `And ${entries.length - longestList} more.`));
+}
+
+export function showRelated(view, subject) {
+  const { kind, identity: { namespace, name } } = subject;
+  const lists = (neighbours[kind.id] ?? usualDependents).map((other) => view.list(other, { namespace }));
+
+  view.draw(() => {
+    const { object } = subject;
+    const find = (test) => lists.flatMap((list) => list.items.filter((item) => test(item, list.kind))
+      .map((item) => ({ ...item.metadata, kind: list.kind, object: item })));
+    const labels = (kind === kinds.pods ? object : object.spec?.template)?.metadata?.labels;
+    const sections = [
+      section('Owned by', (object.metadata.ownerReferences ?? [])
+        .map((owner) => ({ kind: kindOfReference(owner), kindName: owner.kind, namespace, name: owner.name }))),
+      section('Owns', find(({ metadata }) => metadata.ownerReferences?.some(({ uid }) => uid === object.metadata.uid))),
+      section('Reached through',
+        find((item, other) => other === kinds.services && selects(item, { namespace, labels }))),
+      section('Uses', referencesOf(kind, object)),
+      section('Used by', find((item, other) =>
+        referencesOf(other, item).some((reference) => reference.kind === kind && reference.name === name))),
+    ].filter(Boolean);
+    const unread = lists.filter(({ error }) => error).map((list) => list.kind.title);
+    const nothing = lists.some(({ isLoading }) => isLoading) ? loadingState() : emptyState('No related objects');
+    render(view.root,
+      sections.length ? h('div.cards', {}, sections) : h('div.card', {}, nothing),
+      unread.length > 0 && h('p.footnote', {}, `Could not be read: ${unread.join(', ')}.`));
+  });
+}

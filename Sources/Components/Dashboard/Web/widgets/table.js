@@ -1,0 +1,134 @@
+import { element, h, render } from '../core/dom.js';
+import { sum } from '../core/format.js';
+
+const rowHeight = 40;
+const spareRows = 6;
+let tableCount = 0;
+
+/**
+ * @typedef {object} Column
+ * @property {string} title
+ * @property {function(object): (string|number)} value The value by which a row is sorted.
+ * @property {function(object): *} [cell] What the cell shows, if that is not the value.
+ * @property {string} [width] A track of a CSS grid, which begins with its least width in pixels.
+ * @property {boolean} [essential] Whether the column stays on a phone.
+ */
+
+/** A table that can be sorted and walked by keyboard. Only the rows in sight exist, so its length does not matter. */
+export class Table {
+  #id = `table-${++tableCount}`;
+  #columns = [];
+  #unsorted = [];
+  #rows = [];
+  #order;
+  #selectedKey = null;
+  #range = '';
+  #described = new Map();
+
+  /** @param {string} [sortedBy] The title of the column that orders the rows at first. */
+  constructor(label, sortedBy) {
+    this.#order = { title: sortedBy, sign: 1 };
+    this.element = element('div.table', {
+      role: 'grid', tabindex: 0, 'aria-label': label,
+      onscroll: () => this.#followScrolling(),
+      onkeydown: (event) => this.#handleKey(event),
+      onfocus: () => this.#selectedKey ?? (this.element.matches(':focus-visible') && this.#select(0)),
+    });
+    new ResizeObserver(() => this.#followScrolling()).observe(this.element);
+  }
+
+  /**
+   * Shows rows, and returns the table's element.
+   * @param {Column[]} columns
+   * @param {{key: string, href: function(): string, class?: string}[]} rows
+   */
+  show(columns, rows) {
+    [this.#columns, this.#unsorted] = [columns, rows];
+    const { title, sign } = this.#order;
+    const value = columns.find((column) => column.title === title)?.value ?? (() => 0);
+    const compare = (one, other) => (one > other) - (one < other);
+    this.#rows = rows.map((row) => ({ row, value: value(row) ?? '' }))
+      .sort((one, other) => sign * compare(one.value, other.value) || compare(one.row.key, other.row.key))
+      .map(({ row }) => row);
+    const tracks = columns.map(({ width }) => width ?? 'minmax(96px, 1fr)');
+    this.element.style.setProperty('--columns', tracks.join(' '));
+    this.element.style.setProperty('--least-width', `${sum(tracks, (track) => Number(/\d+/.exec(track))) + 16}px`);
+    this.element.style.setProperty('--height', `${(rows.length + 1) * rowHeight}px`);
+    this.element.setAttribute('aria-rowcount', rows.length + 1);
+    this.#draw();
+    return this.element;
+  }
+
+  #visibleRange() {
+    const first = Math.floor(this.element.scrollTop / rowHeight);
+    const length = Math.ceil((this.element.clientHeight || innerHeight) / rowHeight);
+    return [Math.max(0, Math.min(first, this.#rows.length - length) - spareRows), first + length + spareRows];
+  }
+
+  #followScrolling() {
+    if (this.#visibleRange().join() !== this.#range) this.#draw(this.#described);
+  }
+
+  /** @param {Map} reusable The descriptions of rows that cannot have changed. */
+  #draw(reusable = new Map()) {
+    const [first, end] = this.#visibleRange();
+    this.#range = [first, end].join();
+    const rows = this.#rows.slice(first, end);
+    this.#described = new Map(rows.map((row, offset) => [row, reusable.get(row) ?? this.#row(row, first + offset)]));
+    const style = { height: `${this.#rows.length * rowHeight}px` };
+    render(this.element,
+      h('div.row.head', { role: 'row' }, this.#columns.map((column) => this.#heading(column))),
+      h('div.rows', { role: 'rowgroup', style },
+        // Unlike padding or positions, a spacer lets the browser keep the layout of the rows that stay.
+        h('div', { style: { height: `${first * rowHeight}px` } }),
+        [...this.#described.values()]));
+    const isSelectionShown = rows.some(({ key }) => key === this.#selectedKey);
+    const selection = isSelectionShown ? this.element.querySelector('[aria-selected=true]').id : '';
+    this.element.setAttribute('aria-activedescendant', selection);
+  }
+
+  #heading({ title, essential }) {
+    const sign = this.#order.title === title ? this.#order.sign : 0;
+    const onclick = () => {
+      this.#order = { title, sign: -sign || 1 };
+      this.show(this.#columns, this.#unsorted);
+    };
+    const sort = ['descending', null, 'ascending'][sign + 1];
+    return h('div', { role: 'columnheader', class: essential && 'essential', 'aria-sort': sort },
+      h('button', { type: 'button', onclick }, title));
+  }
+
+  #row(row, index) {
+    return h('div.row', {
+      key: row.key, id: `${this.#id}-${index}`, class: row.class, role: 'row', 'aria-rowindex': index + 2,
+      'aria-selected': row.key === this.#selectedKey,
+      onclick: ({ target }) => target.closest('a') || String(getSelection()) || location.assign(row.href()),
+    }, this.#columns.map(({ value, cell = value, essential }) => {
+      const content = cell(row);
+      const title = typeof content === 'string' && content.length > 16 ? content : null;
+      return h('div', { role: 'gridcell', class: essential && 'essential', title }, content);
+    }));
+  }
+
+  #handleKey(event) {
+    if (event.target !== this.element || event.ctrlKey || event.metaKey || event.altKey) return;
+    const index = this.#rows.findIndex(({ key }) => key === this.#selectedKey);
+    const page = Math.floor(this.element.clientHeight / rowHeight) - 1;
+    const step = {
+      j: 1, ArrowDown: 1, k: -1, ArrowUp: -1, PageDown: page, PageUp: -page, Home: -Infinity, End: Infinity,
+    }[event.key];
+    if (step) this.#select(index + step);
+    else if (event.key === 'Enter' && index >= 0) location.assign(this.#rows[index].href());
+    else return;
+    event.preventDefault();
+  }
+
+  #select(wanted) {
+    const index = Math.max(0, Math.min(wanted, this.#rows.length - 1));
+    this.#selectedKey = this.#rows[index]?.key;
+    const { scrollTop, clientHeight } = this.element;
+    // The heading covers one row at the top.
+    this.element.scrollTop = Math.min(index * rowHeight, Math.max(scrollTop, (index + 2) * rowHeight - clientHeight));
+    this.#draw();
+  }
+}

@@ -1,0 +1,82 @@
+import { api, pathOf } from '../api/client.js';
+import { element } from '../core/dom.js';
+import { bytes, millicores, quantity, sum } from '../core/format.js';
+import { Chart } from './chart.js';
+
+const hour = 3600;
+
+/** Adds up the histories of several objects into points of time, millicores and bytes. */
+function totalHistory(items) {
+  const totals = new Map();
+  for (const [time, cpu, memory] of items.flatMap((item) => item.points ?? [])) {
+    const [, cpuSoFar, memorySoFar] = totals.get(time) ?? [time, 0, 0];
+    totals.set(time, [time, cpuSoFar + cpu, memorySoFar + memory]);
+  }
+  return [...totals.values()].sort(([one], [other]) => one - other);
+}
+
+/** Adds up an answer of the metrics API into one point, or returns null if it is empty. */
+function totalNow(answer) {
+  const items = answer.items ?? [answer];
+  const usages = items.flatMap((item) => item.containers ?? item).map(({ usage }) => usage).filter(Boolean);
+  if (!usages.length) return null;
+  const time = items.reduce((latest, { timestamp }) => Math.max(latest, Date.parse(timestamp) / 1000), 0);
+  return [time, sum(usages, ({ cpu }) => quantity(cpu) * 1000), sum(usages, ({ memory }) => quantity(memory))];
+}
+
+/** Says why there are no points. One object has no metrics until it runs, but a collection always has some. */
+function excuseFor(error, isCollection) {
+  if (!error || (error.code === 404 && !isCollection)) return 'Nothing is measured yet.';
+  const known = { 403: 'You may not read these metrics.', 404: 'This cluster has no metrics API.' };
+  return known[error.code] ?? `The metrics are unavailable: ${error.message}`;
+}
+
+/**
+ * Returns an element with charts of the CPU and memory that nodes or pods use together, and keeps them current.
+ * @param {object} kind Nodes or pods.
+ * @param {{namespace?: string, name?: string, labelSelector?: string}} selection
+ * @param {function(): {cpu: number, memory: number, label: string}} reference The cores and bytes to compare with.
+ */
+export function usageCharts(view, kind, { labelSelector, ...identity }, reference = () => ({})) {
+  const path = pathOf({ ...kind, group: 'metrics.k8s.io', version: 'v1beta1' }, identity);
+  const read = (history) => api(path, { query: { labelSelector, history }, signal: view.signal });
+  const cpuChart = new Chart({ title: 'CPU', format: millicores, base: 1000 });
+  const memoryChart = new Chart({ title: 'Memory', format: bytes, base: 1024 });
+  let points = [];
+  let excuse = 'Loading…';
+
+  async function poll() {
+    try {
+      const point = totalNow(await read(false));
+      if (point) points = [...points.filter(([time]) => time < point[0] && time >= point[0] - hour), point];
+      excuse = excuseFor(null);
+    } catch (error) {
+      excuse = excuseFor(error, !identity.name);
+    }
+    view.redraw();
+  }
+
+  // A server without a history answers with the present, and the charts then fill while they are open.
+  read(true).then((answer) => answer.kind === 'UsageHistory' && (points = totalHistory(answer.items ?? [])), () => {})
+    .then(poll);
+  view.every(15_000, poll);
+  view.draw(() => {
+    const { cpu, memory, label } = reference();
+    cpuChart.show(points.map(([time, value]) => [time, value]), { value: cpu * 1000, label }, excuse);
+    memoryChart.show(points.map(([time, , value]) => [time, value]), { value: memory, label }, excuse);
+  });
+  return element('div.charts', {}, cpuChart.element, memoryChart.element);
+}
+
+/** Returns what nodes offer to pods, as a reference for `usageCharts`. */
+export function roomOf(nodes) {
+  const total = (resource) => sum(nodes, ({ status }) => quantity(status?.allocatable?.[resource]));
+  return { cpu: total('cpu'), memory: total('memory'), label: '' };
+}
+
+/** Returns the limits of pods, as a reference for `usageCharts`. One container without a limit leaves none. */
+export function limitsOf(pods) {
+  const containers = pods.flatMap(({ spec }) => spec.containers);
+  const total = (resource) => sum(containers, ({ resources }) => quantity(resources?.limits?.[resource]) || NaN);
+  return { cpu: total('cpu'), memory: total('memory'), label: 'allowed' };
+}

@@ -1,0 +1,116 @@
+import Core
+import Logging
+import Store
+import Synchronization
+import TestSupport
+import Testing
+
+@testable import APIServer
+
+/// The revisions that the store keeps, and those that ordinary clients may still read.
+struct RetentionTests {
+    /// One key in a store whose compactor a test runs by hand.
+    private struct Scene {
+        static let key = Array("/registry/configmaps/default/a".utf8)
+
+        let store: MemoryStore
+        let clock: ManualWallClock
+        let history: StoreHistory
+        let compactor: Compactor
+
+        init(
+            _ retention: HistoryRetention,
+            store: MemoryStore = MemoryStore(),
+            clock: ManualWallClock = ManualWallClock()
+        ) {
+            let logger = Logger(label: "test") { _ in SwiftLogNoOpLogHandler() }
+            (self.store, self.clock) = (store, clock)
+            self.history = StoreHistory(store: store, retention: retention, serverID: "a", clock: clock, logger: logger)
+            self.compactor = Compactor(history: self.history, clock: clock, logger: logger)
+        }
+
+        /// Writes the key every 20 minutes, and compacts up to the write before. Returns the revisions.
+        func write(times: Int, bytes: Int = 10) async throws -> [Int64] {
+            var revisions: [Int64] = []
+            for _ in 0..<times {
+                self.clock.advance(by: .seconds(1200))
+                _ = try await RecordedStore(history: self.history).put(Self.key, [UInt8](repeating: 1, count: bytes))
+                revisions.append(try await self.store.currentRevision())
+                await self.history.flush()
+                if let horizon = revisions.dropLast().last { try await self.compactor.compact(horizon: horizon) }
+            }
+            return revisions
+        }
+
+        func readable(_ revisions: [Int64], in store: (any KeyValueStore)? = nil) async -> [Int64] {
+            var found: [Int64] = []
+            for revision in revisions where (try? await (store ?? self.store).get(Self.key, revision: revision)) != nil
+            {
+                found.append(revision)
+            }
+            return found
+        }
+
+        var segmentCount: Int64 {
+            get async throws {
+                try await self.store.count(start: Array("/martlet/".utf8), end: Array("/martlet0".utf8), revision: 0)
+            }
+        }
+    }
+
+    @Test func versionsAndTheirJournalExpireWithAge() async throws {
+        let scene = Scene(HistoryRetention(duration: .seconds(3600)))
+        let revisions = try await scene.write(times: 9)
+        #expect(await scene.readable(revisions) == revisions.suffix(4))
+        #expect(try await scene.segmentCount == 4)
+    }
+
+    @Test func largeVersionsExpireSooner() async throws {
+        let scene = Scene(HistoryRetention(bytesMax: 25_000))
+        let revisions = try await scene.write(times: 9, bytes: 10_000)
+        #expect(await scene.readable(revisions) == revisions.suffix(3))
+        #expect(try await scene.history.timeline().bytes <= 25_000)
+    }
+
+    /// The conformance suite waits for a continue token to expire.
+    @Test func ordinaryReadsExpireAsInKubernetesAlsoAfterARestart() async throws {
+        let scene = Scene(HistoryRetention())
+        let revisions = try await scene.write(times: 4)
+        #expect(await scene.readable(revisions) == revisions)
+        #expect(await scene.readable(revisions, in: RecordedStore(history: scene.history)) == revisions.suffix(2))
+        let restarted = Scene(HistoryRetention(), store: scene.store, clock: scene.clock)
+        try await restarted.compactor.resume()
+        #expect(await scene.readable(revisions, in: RecordedStore(history: restarted.history)) == revisions.suffix(2))
+    }
+
+    @Test func aFullStoreGivesUpItsHistory() async throws {
+        let scene = Scene(HistoryRetention())
+        let revisions = try await scene.write(times: 6)
+        scene.store.obstacle.withLock { $0 = "the disk is full" }
+        try await scene.compactor.compact(horizon: revisions[4])
+        #expect(await scene.readable(revisions) == revisions.suffix(2))
+        #expect(try await scene.history.timeline().oldest.revision == revisions[4])
+    }
+
+    @Test func turningTheHistoryOffRemovesItsJournal() async throws {
+        let scene = Scene(HistoryRetention())
+        let revisions = try await scene.write(times: 3)
+        try await Scene(HistoryRetention(duration: .zero), store: scene.store).compactor.compact(horizon: revisions[2])
+        #expect(await scene.readable(revisions) == [revisions[2]])
+        #expect(try await scene.segmentCount == 0)
+    }
+
+    @Test func theLongestNamesDoNotBlockTheJournal() async throws {
+        let scene = Scene(HistoryRetention())
+        let user = String(repeating: " ", count: 5000)
+        StoreHistory.$user.withValue(user) {
+            for length in [1024, 100_000] {
+                for revision in Int64(1)...300 {
+                    scene.history.record([UInt8](repeating: 10, count: length), revision: revision, superseded: 0)
+                }
+            }
+        }
+        await scene.history.flush()
+        #expect(try await scene.segmentCount == 1)
+    }
+}

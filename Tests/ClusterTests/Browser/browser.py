@@ -1,0 +1,178 @@
+"""One Chromium for all tests of the dashboard, and the words in which they speak to it.
+
+The tests need a cluster that Scripts/Dashboard/shop.sh has filled, with $KUBECONFIG and $MCTL set.
+"""
+
+import atexit
+import base64
+import functools
+import os
+import pathlib
+import tempfile
+import unittest
+
+from selenium import webdriver
+from selenium.common import exceptions
+from selenium.webdriver.chrome.service import Service
+from selenium.webdriver.common.by import By
+from selenium.webdriver.common.keys import Keys
+
+from cluster import Dashboard, until
+
+APPEARANCES = {"phone": (390, 780, "light"), "dark": (1360, 860, "dark"), "light": (1360, 860, "light")}
+
+# Live updates may replace or cover an element between finding and using it.
+PASSING = (
+    exceptions.StaleElementReferenceException,
+    exceptions.ElementClickInterceptedException,
+    exceptions.ElementNotInteractableException,
+    exceptions.JavascriptException,
+)
+
+FIND = """
+    const [selector, text] = arguments;
+    return [...document.querySelectorAll(selector)]
+        .filter((node) => node.checkVisibility() && !node.disabled && node.textContent.includes(text));
+"""
+
+
+@functools.cache
+def chromium():
+    options = webdriver.ChromeOptions()
+    for flag in ("headless", "no-sandbox", "disable-gpu", "disable-dev-shm-usage", "no-proxy-server"):
+        options.add_argument(f"--{flag}")
+    options.accept_insecure_certs = True
+    options.set_capability("goog:loggingPrefs", {"browser": "ALL"})
+    driver = webdriver.Chrome(service=Service("/usr/bin/chromedriver"), options=options)
+    atexit.register(driver.quit)
+    return driver
+
+
+@functools.cache
+def shared_dashboard():
+    dashboard = Dashboard()
+    atexit.register(dashboard.stop)
+    return dashboard
+
+
+@functools.cache
+def screenshots():
+    folder = pathlib.Path(os.environ.get("SCREENSHOTS") or tempfile.mkdtemp(prefix="screenshots-"))
+    folder.mkdir(parents=True, exist_ok=True)
+    return folder
+
+
+class BrowserTest(unittest.TestCase):
+    """A test that fails if the page logs an error, which includes any violation of the content security policy."""
+
+    def setUp(self):
+        self.driver = chromium()
+        self.appear("light")
+
+    def tearDown(self):
+        # The browser also logs each request to the cluster that is refused or cut off, which the page must handle.
+        expected = ("/k8s/", "/streams ", "/session ", "/why")
+        errors = [
+            entry["message"]
+            for entry in self.driver.get_log("browser")
+            if entry["level"] == "SEVERE"
+            and not (entry["source"] == "network" and any(path in entry["message"] for path in expected))
+        ]
+        self.assertEqual(errors, [])
+
+    def run_script(self, script, *arguments):
+        return self.driver.execute_script(script, *arguments)
+
+    def until(self, condition, description):
+        def attempt():
+            try:
+                return condition()
+            except PASSING:
+                return None
+
+        try:
+            return until(attempt, description)
+        except TimeoutError as error:
+            self.driver.save_screenshot(str(screenshots() / f"failed-{self._testMethodName}.png"))
+            raise AssertionError(f"{error}\n{self.driver.current_url} shows:\n{self.text()[-2000:]}") from None
+
+    def all(self, selector, text=""):
+        """Returns the visible and enabled elements that contain a text, without waiting."""
+        return self.run_script(FIND, selector, text)
+
+    def see(self, selector, text=""):
+        return self.until(lambda: self.all(selector, text), f"{selector} with {text!r}")[0]
+
+    def gone(self, selector, text=""):
+        self.until(lambda: not self.all(selector, text), f"no {selector} with {text!r}")
+
+    def count(self, selector, number, text=""):
+        self.until(lambda: len(self.all(selector, text)) == number, f"{number} of {selector} with {text!r}")
+
+    def click(self, selector, text=""):
+        self.until(lambda: [node.click() for node in self.all(selector, text)[:1]], f"to click {selector} {text!r}")
+
+    def fill(self, selector, text):
+        self.see(selector).send_keys(Keys.CONTROL, "a", Keys.NULL, text or Keys.BACKSPACE)
+
+    def press(self, *keys):
+        webdriver.ActionChains(self.driver).send_keys(*keys).perform()
+
+    def text(self):
+        return self.driver.find_element(By.TAG_NAME, "body").text
+
+    def sign_in(self, url, secret):
+        self.driver.get(url)
+        self.fill("[name=token]", secret + Keys.ENTER)
+        self.see(".shell")
+
+    def go(self, route):
+        """Follows a link within the dashboard, and waits until the page has noticed."""
+        self.driver.execute_async_script(
+            """
+            const [hash, done] = arguments;
+            if (location.hash === hash) return done();
+            addEventListener('hashchange', () => done(), { once: true });
+            location.hash = hash;
+            """,
+            f"#/{route}",
+        )
+
+    def appear(self, appearance):
+        self.driver.execute_cdp_cmd("Emulation.setFocusEmulationEnabled", {"enabled": True})
+        width, height, scheme = APPEARANCES[appearance]
+        features = {"prefers-color-scheme": scheme, "prefers-reduced-motion": "reduce"}
+        self.driver.execute_cdp_cmd(
+            "Emulation.setEmulatedMedia", {"features": [{"name": n, "value": v} for n, v in features.items()]}
+        )
+        self.driver.execute_cdp_cmd(
+            "Emulation.setDeviceMetricsOverride",
+            {"width": width, "height": height, "deviceScaleFactor": 1, "mobile": False},
+        )
+
+    def photograph(self, name):
+        """Saves the page in each appearance, and checks that it is never wider than the window."""
+        self.gone(".loading")
+        for appearance in APPEARANCES:
+            self.appear(appearance)
+            image = self.driver.execute_cdp_cmd("Page.captureScreenshot", {"optimizeForSpeed": True})
+            (screenshots() / f"{name}-{appearance}.png").write_bytes(base64.b64decode(image["data"]))
+            overflowing = self.run_script(
+                "return [...document.querySelectorAll('html, main, dialog')]"
+                ".filter((node) => node.scrollWidth > node.clientWidth).map((node) => node.localName)"
+            )
+            self.assertEqual(overflowing, [], f"{name} is too wide in the appearance {appearance}")
+
+
+class SignedInTest(BrowserTest):
+    """A test that begins with an administrator's session of the shared `mctl dashboard`."""
+
+    def setUp(self):
+        super().setUp()
+        dashboard = shared_dashboard()
+        if not self.driver.current_url.startswith(dashboard.url):
+            self.driver.get(dashboard.url)
+        self.see(".shell, .sign-in")
+        if self.all(".sign-in"):
+            self.sign_in(dashboard.url, dashboard.code)
+        self.run_script("document.querySelector('dialog')?.close()")
