@@ -14,6 +14,7 @@ struct MctlWhyTests {
             [
                 "wrong causes": "",
                 "healthy": "Nothing is wrong with 2 objects.\n0",
+                "autoscaler": "horizontalpodautoscaler/lost: its condition AbleToScale is False",
                 "chain": """
                 ingress/chain: a backend does not answer
                   └ service/typo: no pod has the labels of its selector, app=helo (did you mean app=hello?)

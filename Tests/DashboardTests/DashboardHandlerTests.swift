@@ -16,8 +16,13 @@ struct DashboardHandlerTests {
     private final class Backend: DashboardBackend, APITransport {
         let paths = Mutex<[String]>([])
 
+        /// True for an API server that accepts no token, behind a backend that cannot tell.
+        let refuses: Bool
+
+        init(refuses: Bool) { self.refuses = refuses }
+
         func client(for token: String) throws -> KubernetesClient {
-            guard token == "code" else { throw StatusError.unauthorized() }
+            guard token == "code" || self.refuses else { throw StatusError.unauthorized() }
             return KubernetesClient(transport: self)
         }
 
@@ -26,7 +31,11 @@ struct DashboardHandlerTests {
         func send(_ request: APIRequest) -> APIResponse {
             self.paths.withLock { $0.append(request.path) }
             let body = APIBody(ByteBuffer(string: "\(request.path)\n\(request.path)"))
-            return APIResponse(status: request.path == "/gone" ? 410 : 200, contentType: "text/plain", body: body)
+            return APIResponse(
+                status: self.refuses ? 401 : request.path == "/api/gone" ? 410 : 200,
+                contentType: "text/plain",
+                body: body
+            )
         }
     }
 
@@ -59,9 +68,10 @@ struct DashboardHandlerTests {
         }
     }
 
-    private static func run(_ body: (Browser) async throws -> Void) async throws {
-        let (backend, logger) = (Backend(), Logger(label: "test") { _ in SwiftLogNoOpLogHandler() })
-        let handler = DashboardHandler(.local { 8002 }, backend: backend, context: "test")
+    private static func run(isServed: Bool = false, _ body: (Browser) async throws -> Void) async throws {
+        let (backend, logger) = (Backend(refuses: isServed), Logger(label: "test") { _ in SwiftLogNoOpLogHandler() })
+        let site: DashboardHandler.Site = isServed ? .served(path: "/", login: nil) : .local { 8002 }
+        let handler = DashboardHandler(site, backend: backend, context: "test")
         let server = try HTTPServer(addresses: [.tcp(host: "127.0.0.1", port: 0)], logger: logger, handler: handler)
         var options = HTTPClientOptions()
         options.version = .http1
@@ -101,6 +111,18 @@ struct DashboardHandlerTests {
         }
     }
 
+    @Test func nothingIsPassedOnForATokenThatTheAPIServerRefuses() async throws {
+        try await Self.run(isServed: true) { stranger in
+            var browser = stranger
+            let seal = try SessionSeal(token: "guess")
+            browser.headers = ["x-dashboard-key": seal.key, "cookie": "martlet-dashboard=\(seal.cookie)"]
+            for path in ["/k8s/api/v1/pods", "/streams"] {
+                #expect(try await browser.send("POST", path, #"[{"path":"/api/v1/pods"}]"#).status == 401)
+            }
+            #expect(browser.backend.paths.withLock { $0 } == ["/api", "/api"])
+        }
+    }
+
     @Test(arguments: ["example.org:8002", "127.0.0.1.example.org", "localhost.example.org"])
     func otherHostNamesAreRefused(authority: String) async throws {
         try await Self.run { stranger in
@@ -130,9 +152,13 @@ struct DashboardHandlerTests {
 
     @Test func streamsShareOneResponse() async throws {
         try await Self.run { stranger in
-            let answer = try await stranger.signedIn().send("POST", "/streams", #"[{"path":"/a"},{"path":"/gone"}]"#)
+            let answer = try await stranger.signedIn().send(
+                "POST",
+                "/streams",
+                #"[{"path":"/api"},{"path":"/api/gone"}]"#
+            )
             let lines = answer.text.split(separator: "\n").map { String($0.prefix(6)) }
-            #expect(lines.filter { $0.hasPrefix("0") } == ["0 /a", "0 /a", "0! 200"])
+            #expect(lines.filter { $0.hasPrefix("0") } == ["0 /api", "0 /api", "0! 200"])
             #expect(lines.filter { $0.hasPrefix("1") } == ["1! 410"])
         }
     }
@@ -144,7 +170,10 @@ struct DashboardHandlerTests {
         }
     }
 
-    @Test(arguments: ["/api/v1/namespaces/a/pods/b/exec", "/api/v1/nodes/a/proxy/logs", "/api/../b", "api", "/a b"])
+    @Test(arguments: [
+        "/api/v1/namespaces/a/pods/b/exec", "/api/v1/nodes/a/proxy/logs", "/api/../b", "api", "/api/a b",
+        "/dashboard/icon.svg",
+    ])
     func tunnelsAndMalformedPathsAreRefused(path: String) {
         #expect(throws: StatusError.self) { try APIRelay.request(path: path, accept: nil) }
     }

@@ -8,6 +8,8 @@ internal import Transport
 enum APIRelay {
     static let prefix = "k8s/"
 
+    /// The first segments of the paths that the pages need.
+    private static let roots: Set = ["api", "apis", "martlet"]
     /// The subresources that lead into pods and nodes. The pages do not need them, so no fault of theirs can use them.
     private static let tunnels: Set = ["exec", "attach", "portforward", "proxy"]
 
@@ -24,7 +26,6 @@ enum APIRelay {
             request.body = body.readableBytes > 0 ? body : nil
         }
         let answer = try await client.transport.send(request)
-        if answer.status != 401 { exchange.request.connection?.didAuthenticate() }
         var headers = HTTPHeaders()
         for text in answer.warnings { headers.append("warning", "299 - \(GoSyntax.quoted(text))") }
         try await exchange.sendHead(status: answer.status, type: answer.contentType, headers: headers)
@@ -37,8 +38,8 @@ enum APIRelay {
     static func request(path: String, accept: String?) throws(StatusError) -> APIRequest {
         let accept = accept ?? "application/json"
         let segments = PercentEncoding.decode(path.prefix { $0 != "?" }).split(separator: "/").map(String.init)
-        guard path.hasPrefix("/"), path.isVisibleASCII, !segments.contains(".."),
-            !segments.contains("."), accept.replacing(" ", with: "").isVisibleASCII
+        guard path.hasPrefix("/"), path.isVisibleASCII, Self.roots.contains(segments.first ?? ""),
+            !segments.contains(".."), !segments.contains("."), accept.replacing(" ", with: "").isVisibleASCII
         else { throw .badRequest("\(GoSyntax.quoted(path)) is not a path of the API") }
         if segments.first == "api" {
             var rest = segments.dropFirst(2).drop { $0 == "watch" }

@@ -3,6 +3,7 @@ internal import Documents
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import NIOCore
+internal import Synchronization
 internal import Transport
 
 // Signing in and out. The server keeps nothing, so a session outlasts a restart and works on every control plane.
@@ -11,6 +12,7 @@ extension DashboardHandler {
     private static let loginCookie = "martlet-dashboard-login"
     /// Browsers drop a cookie of more than 4,096 bytes, and the seal makes a token a third longer.
     private static let tokenBytesMax = 2900
+    private static let acceptedMax = 256
 
     /// Cookies do not tell ports apart, so each local dashboard has a name of its own.
     private var sessionCookie: String {
@@ -20,7 +22,7 @@ extension DashboardHandler {
     private var login: OpenIDLogin? { if case .served(_, let login) = self.site { login } else { nil } }
 
     /// Returns the token of a request's session. Other sites can make a browser send the cookie, but not the key.
-    func token(of exchange: PageExchange) throws(StatusError) -> String {
+    private func token(of exchange: PageExchange) throws(StatusError) -> String {
         let key = exchange.request.head.headers.first(Self.keyHeader) ?? ""
         let tokens = exchange.cookies(named: self.sessionCookie).lazy.compactMap {
             SessionSeal(cookie: $0, key: key).token
@@ -30,8 +32,24 @@ extension DashboardHandler {
         return try Self.checked(token)
     }
 
+    /// Returns the token of a request's session once it is known to be genuine, so that strangers get no buffers and
+    /// streams. The API server still authenticates each request that is passed on.
+    func acceptedToken(of exchange: PageExchange) async throws -> String {
+        let (token, now) = (try self.token(of: exchange), SystemWallClock().now())
+        if let end = self.accepted.withLock({ $0[token] }), now < end {
+            exchange.request.connection?.didAuthenticate()
+            return token
+        }
+        try await self.check(token, of: exchange)
+        self.accepted.withLock { accepted in
+            if accepted.count >= Self.acceptedMax { accepted = TextMap() }
+            accepted[token] = now + .seconds(60)
+        }
+        return token
+    }
+
     /// Throws unless the backend and the API server accept a token.
-    func check(_ token: String, of exchange: PageExchange) async throws {
+    private func check(_ token: String, of exchange: PageExchange) async throws {
         let client = try self.backend.client(for: try Self.checked(token))
         // The local code is right even while the cluster is away, which the pages then say.
         if case .served = self.site {

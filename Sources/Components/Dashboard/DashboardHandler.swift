@@ -18,12 +18,16 @@ package final class DashboardHandler: HTTPHandler {
 
     /// Each explanation lists whole namespaces, so only a few run at a time.
     private static let explanationsMax = 2
+    /// The limit on all requests but streams, as in the API server.
+    private static let timeout = Duration.seconds(60)
 
     let site: Site
     let backend: any DashboardBackend
     let context: String
     let namespace: String
     let files: WebFiles
+    /// The tokens that have lately passed the check, and the time until which that counts.
+    let accepted = Mutex(TextMap<Instant>())
     private let streams = StreamMultiplexer()
     private let explanations = Atomic(0)
 
@@ -47,6 +51,7 @@ package final class DashboardHandler: HTTPHandler {
     package func handle(_ request: HTTPServerRequest, _ response: HTTPResponseWriter) async {
         let exchange = PageExchange(request: request, response: response, root: self.root)
         response.limitStalls()
+        if exchange.path != "streams" { response.cancelHandler(after: Self.timeout) }
         do {
             try await self.route(exchange)
         } catch {
@@ -70,18 +75,18 @@ package final class DashboardHandler: HTTPHandler {
         case ("GET", "callback"): try await self.finishLogin(exchange)
         case ("GET", "why"): try await self.explain(exchange)
         case ("POST", "streams"):
-            let token = try self.token(of: exchange)
+            let token = try await self.acceptedToken(of: exchange)
             try await self.streams.serve(exchange, client: try self.backend.client(for: token), owner: token)
         case (_, let path) where path.hasPrefix(APIRelay.prefix):
-            try await APIRelay.forward(exchange, to: try self.backend.client(for: try self.token(of: exchange)))
+            let token = try await self.acceptedToken(of: exchange)
+            try await APIRelay.forward(exchange, to: try self.backend.client(for: token))
         case ("GET", let path): try await self.files.send(path.isEmpty ? "index.html" : path, to: exchange)
         default: throw StatusError.methodNotAllowed
         }
     }
 
     private func explain(_ exchange: PageExchange) async throws {
-        let token = try self.token(of: exchange)
-        try await self.check(token, of: exchange)
+        let token = try await self.acceptedToken(of: exchange)
         var arguments = ["--output=json", "--no-probe"]
         if let namespace = exchange.query["namespace"] { arguments.append("--namespace=\(namespace)") }
         if let object = exchange.query["object"] {
@@ -94,7 +99,6 @@ package final class DashboardHandler: HTTPHandler {
         guard running <= Self.explanationsMax else {
             throw StatusError.tooManyRequests("other explanations are under way; try again", retryAfterSeconds: 1)
         }
-        exchange.response.cancelHandler(after: .seconds(60))
         try await exchange.send(ByteBuffer(bytes: try await self.backend.why(arguments, token: token)))
     }
 }

@@ -5,12 +5,16 @@ internal import KubernetesAPI
 package import Logging
 internal import Logs
 internal import NIOCore
+internal import Synchronization
 internal import Transport
 
 /// The sign-in at an OpenID Connect provider, by the authorization code flow with PKCE (RFC 7636).
 ///
 /// It only obtains an ID token. The API server verifies that, as it does with every other bearer token.
 package struct OpenIDLogin: Sendable {
+    /// Anybody can begin a sign-in, so the requests to the provider that run at the same time are limited.
+    private static let requestsMax = 8
+    private static let requests = Atomic(0)
     private static let timeout = Duration.seconds(10)
     private static let answerBytesMax = 1 << 20
 
@@ -70,6 +74,11 @@ package struct OpenIDLogin: Sendable {
     }
 
     private func ask(_ address: String, form: String?) async throws -> JSONValue {
+        let running = Self.requests.add(1, ordering: .relaxed).newValue
+        defer { Self.requests.subtract(1, ordering: .relaxed) }
+        guard running <= Self.requestsMax else {
+            throw StatusError.tooManyRequests("too many sign-ins are under way; try again", retryAfterSeconds: 1)
+        }
         do {
             let answer = try await self.fetch(address, form: form)
             self.logger.succeeded(to: "ask the identity provider")

@@ -115,8 +115,8 @@ struct HistoryTests {
             #expect(try await get("/martlet/history").status == 200)
             #expect(try await get(team + "/configmaps/a?atRevision=\(own)").status == 200)
             #expect(Self.lines(try await get(team + "/configmaps/a?history=true")) == ["ADDED admin own"])
-            for path in ["configmaps/a?atRevision=\(former)", "configmaps?history=true", "secrets/a?atRevision=\(own)"]
-            {
+            #expect(try await get(team + "/configmaps/a?atRevision=\(former)").status == 404)
+            for path in ["configmaps?history=true", "secrets/a?atRevision=\(own)"] {
                 #expect(try await get("\(team)/\(path)").status == 403, "\(path)")
             }
             #expect(try await server.send("GET", team + "/configmaps/a?atRevision=\(former)")["data.k"] == "former")
@@ -164,6 +164,7 @@ struct HistoryTests {
         try use(1)
         try await TestServer.run({ ($0.history, $0.encryptionProviderConfig) = (HistoryRetention(), file) }) { server in
             let secrets = "/api/v1/namespaces/default/secrets"
+            try await eventually { try await server.store.get(Array("/martlet/history-beginning".utf8)).value != nil }
             let revision = try await Self.write("a", "Zm9v", in: secrets, server)
             try await Self.write("a", "YmFy", in: secrets, server)
             let stored = try await server.store.get(Array("/registry/secrets/default/a".utf8), revision: revision)
@@ -171,6 +172,11 @@ struct HistoryTests {
             #expect(try await server.send("GET", secrets + "/a?atRevision=\(revision)")["data.k"] == "Zm9v")
             try use(2, 1)
             try await eventually { try await server.send("GET", secrets + "/a?atRevision=\(revision)").status == 410 }
+            // Now there is no Secret to re-encrypt.
+            let last = try await Self.write("a", "Zm9v", in: secrets, server)
+            _ = try await server.send("DELETE", secrets + "/a")
+            try use(3, 2)
+            try await eventually { try await server.send("GET", secrets + "/a?atRevision=\(last)").status == 410 }
         }
     }
 }

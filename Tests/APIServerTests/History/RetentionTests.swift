@@ -72,6 +72,16 @@ struct RetentionTests {
         #expect(try await scene.history.timeline().bytes <= 25_000)
     }
 
+    @Test func aVersionCountsAlsoIfItShrinksBeforeItsDeletion() async throws {
+        let scene = Scene(HistoryRetention())
+        let store = RecordedStore(history: scene.history)
+        scene.history.mark(try await store.currentRevision())
+        _ = try await store.put(Scene.key, [UInt8](repeating: 1, count: 10_000), expectedModRevision: 0, lease: 0)
+        _ = try await store.put(Scene.key, [1])
+        _ = try await store.delete(Scene.key, expectedModRevision: nil)
+        #expect(try await scene.history.timeline().bytes > 10_000)
+    }
+
     /// The conformance suite waits for a continue token to expire.
     @Test func ordinaryReadsExpireAsInKubernetesAlsoAfterARestart() async throws {
         let scene = Scene(HistoryRetention())
@@ -106,7 +116,7 @@ struct RetentionTests {
         StoreHistory.$user.withValue(user) {
             for length in [1024, 100_000] {
                 for revision in Int64(1)...300 {
-                    scene.history.record([UInt8](repeating: 10, count: length), revision: revision, superseded: 0)
+                    scene.history.record([UInt8](repeating: 10, count: length), revision: revision, written: 0)
                 }
             }
         }

@@ -48,7 +48,7 @@ class Actions(SignedInTest):
         self.go("configmaps/shop/edited")
         self.click(".tools button", "Edit")
         self.edit("size: small", "size: [")
-        self.see("dialog .note", "Nothing was changed")
+        self.see("dialog .note", "This is not valid YAML")
         self.photograph("edit")
         self.edit("size: [", "size: large")
         self.see("dialog .removed", "size: small")

@@ -139,6 +139,7 @@ class Pages(SignedInTest):
         metadata = {"name": "markup", "annotations": {"note": MARKUP}}
         # An object in place of a text must not be taken for attributes.
         conditions = [{"type": "Ready", "status": "False", "message": MARKUP}, {"type": "X", "message": {"id": "own"}}]
+        conditions.append({"type": {"toString": 1}, "lastTransitionTime": {"toString": 1}})
         parcel = {"spec": {"town": MARKUP}, "status": {"conditions": conditions}}
         create({"apiVersion": "example.com/v1", "kind": "Parcel", "metadata": metadata, **parcel})
         for route in ("", "/shop/markup", "/shop/markup?tab=yaml"):

@@ -18,8 +18,10 @@ extension Setting {
         /// A number, where zero means the default.
         case count
         case decimal
-        /// A duration such as `1m30s`, where zero means the default.
+        /// A duration such as `1m30s`.
         case duration
+        /// A duration for which zero stands for the default, as in a KubeletConfiguration.
+        case period
         /// A list, which the flag separates by commas.
         case list
         /// A list to which each repetition of the flag adds.
@@ -47,7 +49,7 @@ extension Setting.Form {
         case .features: "a map of names to true or false"
         case .number, .count: "an integer"
         case .decimal: "a number"
-        case .duration: "a duration such as 1m30s"
+        case .duration, .period: "a duration such as 1m30s"
         case .list, .set, .repeated: "a list of strings"
         case .pairs: "a map of strings"
         case .taints: "a list of {key, value, effect}"
@@ -67,7 +69,7 @@ extension Setting.Form {
         }
         switch self {
         case .count: return text == "0" ? nil : text
-        case .duration: return text.isEmpty || DurationText.decode(text) == 0 ? nil : text
+        case .period: return text.isEmpty || DurationText.decode(text) == 0 ? nil : text
         case .pairs, .taints, .shutdownPeriods: return text
         default: return text.isEmpty ? nil : text
         }
@@ -77,7 +79,7 @@ extension Setting.Form {
         switch self {
         case .text, .path: value.string
         case .choice(let words): value.string.flatMap { words.contains($0) ? $0 : nil }
-        case .duration: value.string.flatMap { $0.isEmpty || DurationText.decode($0) != nil ? $0 : nil }
+        case .duration, .period: value.string.flatMap { $0.isEmpty || DurationText.decode($0) != nil ? $0 : nil }
         case .flag: value.bool.map { "\($0)" }
         case .feature: value.bool.map { "\(name)=\($0)" }
         case .features: Self.joined(value.object?.members) { gate in gate.value.bool.map { "\(gate.key)=\($0)" } }
@@ -121,7 +123,7 @@ extension Setting.Form {
             (String(item.prefix { $0 != separator }), String(item.drop { $0 != separator }.dropFirst()))
         }
         switch self {
-        case .text, .choice, .path, .duration, .feature: return .string(text)
+        case .text, .choice, .path, .duration, .period, .feature: return .string(text)
         case .flag: return Bool(text).map(JSONValue.bool) ?? .string(text)
         case .number, .count: return Int64(text).map(JSONValue.integer) ?? .string(text)
         case .decimal: return Double(text).flatMap { $0.isFinite ? JSONValue.double($0) : nil } ?? .string(text)
@@ -154,7 +156,7 @@ extension Setting.Form {
         }
         let effects: JSONValue = ["enum": ["NoSchedule", "PreferNoSchedule", "NoExecute"]]
         return switch self {
-        case .text, .path, .duration: ["type": "string"]
+        case .text, .path, .duration, .period: ["type": "string"]
         case .choice(let words): ["enum": .array(words.map(JSONValue.string))]
         case .flag, .feature: ["type": "boolean"]
         case .features: ["type": "object", "additionalProperties": type("boolean")]

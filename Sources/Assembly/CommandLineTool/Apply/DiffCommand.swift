@@ -12,9 +12,9 @@ struct DiffCommand: AsyncParsableCommand {
         discussion: """
             Examples:
 
-              mctl diff -f app.yaml                  What apply would change.
-              mctl diff --since 1h                   What has changed in the namespace in the last hour.
-              mctl diff --since 1h deployment/web    The same for one object.
+              mctl diff -f app.yaml                 What apply would change.
+              mctl diff --since 1h                  What has changed in the namespace.
+              mctl diff --since 1h deployment/web   The same for one object.
 
             KUBECTL_EXTERNAL_DIFF names a program to run instead of diff -u -N.
             """
@@ -57,9 +57,8 @@ struct DiffCommand: AsyncParsableCommand {
             selectors: selectors,
             listsByDefault: true
         )
-        return try await PastComparison(session: session, selection: selection).versions(
-            since: try Moment(self.since ?? "", flag: "--since")
-        )
+        let revision = try await session.revision(at: try Moment(self.since ?? "", flag: "--since"), isStart: true)
+        return try await PastComparison(session: session, selection: selection).versions(since: revision)
     }
 
     /// Returns each object as it is, and as it would be.

@@ -91,6 +91,11 @@ struct GetCommand: SessionCommand {
                 !self.ignoreNotFound
             {
                 session.sayNothingFound(inNamespace: queries.allSatisfy { $0.request.namespace != nil })
+                if let revision = self.at.flatMap({ Int64($0) }) {
+                    session.terminal.writeError(
+                        "That is at revision \(revision). A time ago needs a unit, as in 10m.\n"
+                    )
+                }
             }
         } else if queries.count == 1, queries[0].request.name != nil {
             for object in objects { session.terminal.write(try printer.text(object)) }

@@ -25,8 +25,12 @@ struct TopOptions: ParsableArguments {
         var shown: String?
         while true {
             let text = try await table()
-            let start = self.watch && TerminalStyle.output.isLive ? TerminalStyle.eraseScreen : shown == nil ? "" : "\n"
-            if text != shown { session.terminal.write(start + text) }
+            if self.watch, TerminalStyle.output.isLive {
+                let hint = TerminalStyle.output.paint("This table stays up to date. Press Ctrl-C to stop.", .faint)
+                if text != shown { session.terminal.write("\(TerminalStyle.eraseScreen)\(text)\n\(hint)\n") }
+            } else if text != shown {
+                session.terminal.write((shown == nil ? "" : "\n") + text)
+            }
             guard self.watch else { return }
             shown = text
             try await SystemWallClock().sleep(for: .seconds(2))

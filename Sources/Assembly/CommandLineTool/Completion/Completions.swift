@@ -1,5 +1,7 @@
 internal import ArgumentParser
 internal import Core
+internal import Documents
+internal import KubernetesClient
 
 /// The words that can continue a command line: commands, flags, resource types, and names from the cluster.
 struct Completions {
@@ -71,17 +73,35 @@ struct Completions {
         guard self.invocation.command.configuration.subcommands.isEmpty else { return commands }
         let implied = Self.impliedTypes[path.joined(separator: " ")]
         guard implied != nil || Self.typedCommands.contains(path.first ?? "") else { return commands }
+        let isPast = ["history", "undo"].contains(path.first)
         if case (let type, .some) = word.cut(at: "/") {
-            return try await Self.names(of: type, options).map { "\(type)/\($0)" }
+            return try await Self.names(of: type, withDeleted: isPast, options).map { "\(type)/\($0)" }
         }
-        if let type = implied ?? self.arguments.first { return try await Self.names(of: type, options) }
-        return try await Session.with(options) { try await $0.discover().resources.map(\.plural).sorted() } + commands
+        if path == ["why"], self.arguments.first == "connect" { return ["deployment/", "pod/", "service/"] }
+        if let type = implied ?? self.arguments.first {
+            return try await Self.names(of: type, withDeleted: isPast, options).filter {
+                !self.arguments.dropFirst().contains($0)
+            }
+        }
+        let verbs = commands + (path == ["why"] ? ["connect"] : [])
+        return try await Session.with(options) { try await $0.discover().resources.map(\.plural).sorted() } + verbs
     }
 
-    private static func names(of type: String, _ options: GlobalOptions) async throws -> [String] {
+    private static func names(of type: String, withDeleted: Bool = false, _ options: GlobalOptions) async throws
+        -> [String]
+    {
         try await Session.with(options) { session in
             let resource = try await session.discover().resource(named: type)
-            return try await session.metadata(of: resource, namespace: session.namespace).map { $0.text("name") }
+            let names = try await session.metadata(of: resource, namespace: session.namespace).map { $0.text("name") }
+            guard withDeleted else { return names }
+            var request = APIRequest(
+                .list,
+                resource.groupVersionResource,
+                namespace: resource.isNamespaced ? session.namespace : nil
+            )
+            request.query = [("history", "true"), ("limit", "100")]
+            let changes = (try? await session.client.json(request))?.list("changes") ?? []
+            return names + changes.compactMap { $0[at: "previous.metadata.name"]?.string }
         }
     }
 }

@@ -37,6 +37,10 @@ struct DashboardCommand: SessionCommand {
             server = try await self.listen(on: self.port.map(Int.init) ?? Self.usualPort, backend)
         } catch is TransportError where self.port == nil {
             server = try await self.listen(on: 0, backend)
+            session.terminal.writeError(
+                "Warning: another program has port \(Self.usualPort). Do not enter the code there; with ssh, use "
+                    + "-L \(Self.usualPort):localhost:\(backend.port)\n"
+            )
         } catch is TransportError {
             throw CommandError("cannot listen on port \(self.port ?? 0); choose another one with --port")
         }

@@ -12,13 +12,12 @@ struct HistoryCommand: SessionCommand {
         discussion: """
             Examples:
 
-              mctl history deployment/web                   Its changes, even if it is deleted.
-              mctl history deployment/web --revision 4711   One of them in full.
-              mctl history configmaps,secrets --since 1h    Those of all objects of these types.
+              mctl history                                 The latest in the namespace.
+              mctl history deployment/web                  Its changes and deletion.
+              mctl history deployment/web --revision 4711  One of them in full.
+              mctl history configmaps,secrets --since 1h   Those of these types.
             """
     )
-
-    private static let fieldsShown = 3
 
     @OptionGroup(title: "Connection") var global: GlobalOptions
     @OptionGroup var selectors: SelectorOptions
@@ -26,13 +25,10 @@ struct HistoryCommand: SessionCommand {
     @Option(help: "Only the changes after \(Moment.help).") var since: String?
     @Option(help: "Show the differences that the change with this revision has made.") var revision: Int64?
     @Option(help: "The number of changes to show, from the newest back.") var limit = 50
-    @Flag(help: "Also show changes to only the status, the finalizers or the owners.") var showStatus = false
+    @Flag(help: "Also show changes to only the status, and controllers' bookkeeping.") var showStatus = false
     @Option(name: .shortAndLong, help: "Output format.") var output: WhyCommand.Format?
 
     func run(_ session: Session) async throws {
-        guard !self.targets.isEmpty else {
-            throw CommandError.usage("name a type or an object, such as deployments", of: "history")
-        }
         guard self.limit > 0, self.limit < .max else { throw CommandError("--limit must be a number above 0") }
         guard self.revision == nil || self.since == nil else {
             throw CommandError("--revision and --since exclude each other")
@@ -45,22 +41,27 @@ struct HistoryCommand: SessionCommand {
         } else {
             try await session.historyExtent()
         }
-        let selection = ObjectSelection(arguments: self.targets, selectors: self.selectors, listsByDefault: true)
+        var selection = ObjectSelection(arguments: self.targets, selectors: self.selectors, listsByDefault: true)
+        var survey = try await Survey(&selection, session)
         let queries = try await selection.queries(session, failures: &failures)
         var changes: [PastChange] = []
         for query in queries {
-            await failures.collect {
+            do {
                 changes += try await session.changes(query, since: start, count: self.limit + 1) { change in
-                    self.revision.map { $0 == change.revision } ?? (self.showStatus || change.isNotable)
+                    self.revision.map { $0 == change.revision }
+                        ?? ((self.showStatus || change.isNotable) && survey?.includes(change.subject) != false)
                 }
+            } catch {
+                if survey?.skip(query, after: error) != true { failures.append(error) }
             }
         }
+        try survey?.finish()
         changes.sort { $0.revision < $1.revision }
         if changes.count > self.limit {
             session.terminal.writeError("There are earlier changes, which a larger --limit shows.\n")
         }
         if !changes.isEmpty || failures.isEmpty {
-            try self.show(
+            try await self.show(
                 changes.suffix(self.limit),
                 isOfOne: queries.count == 1 && queries[0].request.name != nil,
                 session
@@ -69,20 +70,25 @@ struct HistoryCommand: SessionCommand {
         try failures.throwAll()
     }
 
-    private func show(_ changes: [PastChange], isOfOne: Bool, _ session: Session) throws {
+    private func show(_ changes: [PastChange], isOfOne: Bool, _ session: Session) async throws {
         if self.output == .json {
             return session.terminal.write(lines: [ObjectPrinter.indented(["changes": .array(changes.map(\.json))])])
         }
         if let revision {
             guard let change = changes.first else {
-                throw CommandError("revision \(revision) has not changed \(self.targets.joined(separator: " "))")
+                throw CommandError("revision \(revision) has not changed \(self.targets.first ?? "any of these")")
             }
+            session.terminal.writeError("\(change.subject.title) was \(change.verb) in \(change.origin).\n")
             let sides = [change.previous, change.object].map { $0?.json ?? .null }
             let status = try ObjectComparison(labels: ["BEFORE", "AFTER"]).run([(change.subject, sides)])
             guard status > 1 else { return }
             throw ExitCode(status)
         }
-        guard !changes.isEmpty else { return session.terminal.writeError("No changes found in the history.\n") }
+        guard !changes.isEmpty else {
+            let place = self.selectors.allNamespaces ? "" : " (namespace \(session.namespace))"
+            let start = try await session.historyStart()
+            return session.terminal.writeError("No changes found\(place). The history begins at \(start).\n")
+        }
         let now = SystemWallClock().now().secondsSinceEpoch
         let rows = changes.map { change in
             let age = change.json.time("time").map { HumanDuration.text(.seconds(max(0, now - $0))) }
@@ -104,8 +110,6 @@ struct HistoryCommand: SessionCommand {
     private func summary(of change: PastChange) -> String {
         guard let old = change.previous, let new = change.object, !change.beginsDeletion else { return change.verb }
         let (before, after) = change.isEssential ? (old.essence, new.essence) : (old.json, new.json)
-        let fields = Manifest.differences(from: before, to: after, isSecret: change.resource.isSecret)
-        let rest = fields.count > Self.fieldsShown ? ["and \(fields.count - Self.fieldsShown) more"] : []
-        return (fields.prefix(Self.fieldsShown) + rest).joined(separator: ", ").nonEmpty ?? change.verb
+        return new.summary(from: before, to: after) ?? change.verb
     }
 }

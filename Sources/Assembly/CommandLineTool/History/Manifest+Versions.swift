@@ -1,5 +1,6 @@
 internal import Core
 internal import Documents
+internal import KubernetesClient
 
 // The parts of an object that people change, apart from those that the cluster keeps itself.
 extension Manifest {
@@ -9,18 +10,34 @@ extension Manifest {
             "uid", "resourceVersion", "generation", "creationTimestamp", "deletionTimestamp",
             "deletionGracePeriodSeconds",
             "managedFields", "finalizers", "ownerReferences",
-        ].map { "metadata." + $0 } + ["status"]
+        ].map { "metadata." + $0 }
     private static let rolloutCounters = [
         "deployment.kubernetes.io/revision", "deprecated.daemonset.template.generation",
     ]
 
+    private static let fieldsShown = 3
+
     /// The object without its status and bookkeeping.
     var essence: JSONValue { self.withBookkeeping(of: .null).json }
+
+    /// True for an object that a controller makes again whenever it is needed.
+    var isMadeByController: Bool {
+        self.json.list("metadata.ownerReferences").contains { $0["controller"] == true }
+            || self.title == "configmap/kube-root-ca.crt"
+    }
+
+    /// Names the first fields in which two versions differ; nil if there are none.
+    func summary(from old: JSONValue, to new: JSONValue) -> String? {
+        let fields = Self.differences(from: old, to: new, isSecret: self.resource.isSecret)
+        let rest = fields.count > Self.fieldsShown ? ["and \(fields.count - Self.fieldsShown) more"] : []
+        return Cause.clean((fields.prefix(Self.fieldsShown) + rest).joined(separator: ", ")).nonEmpty
+    }
 
     /// Returns the object with the status and bookkeeping of another version.
     func withBookkeeping(of other: JSONValue) -> Manifest {
         var result = self
         for path in Self.bookkeeping { result.json[at: path] = other[at: path] }
+        if self.resource.hasStatusSubresource { result.json[at: "status"] = other[at: "status"] }
         for key in Self.rolloutCounters {
             result.json[at: "metadata.annotations", key: key] = other[at: "metadata.annotations", key: key]
         }

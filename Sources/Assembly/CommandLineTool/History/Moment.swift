@@ -17,11 +17,13 @@ enum Moment: Equatable {
             self = .revision(revision)
         } else if let nanoseconds = DurationText.decode(text), nanoseconds > 0 {
             self = .ago(.nanoseconds(nanoseconds))
+        } else if text.hasSuffix("d"), let days = UInt8(text.dropLast()), days > 0 {
+            self = .ago(.seconds(Int(days) * 86_400))
         } else if TimeText.decode(text) != nil {
             self = .time(text)
         } else {
             throw CommandError(
-                "invalid argument \"\(text)\" for \"\(flag)\": expected a time ago such as 10m or 1h30m, "
+                "invalid argument \"\(text)\" for \"\(flag)\": expected a time ago such as 10m, 1h30m or 2d, "
                     + "a time such as 2026-12-28T09:30:00Z, or a revision such as 4711"
             )
         }
@@ -52,10 +54,14 @@ extension Session {
         do {
             return try await self.historyExtent(query)[at: "at.revision"]?.integer ?? 0
         } catch let error as StatusError where error.isExpired && isStart {
-            let start = extent.time("oldest.time").map { TimeText.encode(seconds: $0) } ?? ""
-            self.terminal.writeError("Warning: the history begins only at \(start)\n")
+            self.terminal.writeError("Warning: the history begins only at \(try await self.historyStart())\n")
             return extent[at: "oldest.revision"]?.integer ?? 0
         }
+    }
+
+    /// Returns the first whole second that the history has, as text.
+    func historyStart() async throws -> String {
+        TimeText.encode(seconds: (try await self.historyExtent().time("oldest.time") ?? 0).plus(1))
     }
 
     /// Asks how far back the history reaches. It throws on a server without one, which would ignore the parameters for

@@ -4,6 +4,9 @@ internal import KubernetesClient
 
 /// One write of an object, as the API server's history has it.
 struct PastChange: Sendable {
+    /// The endings of the names of kube-controller-manager's service accounts.
+    private static let controllers = ["-controller", "-binder", "-autoscaler", "-collector", "-publisher"]
+
     let resource: ServedResource
     /// The server's record, with `revision`, `time`, `user`, `type`, `object` and `previous`.
     let json: JSONValue
@@ -22,7 +25,23 @@ struct PastChange: Sendable {
     var beginsDeletion: Bool { self.object?.isBeingDeleted == true && self.previous?.isBeingDeleted == false }
 
     /// True for the writes that a history shows by default.
-    var isNotable: Bool { self.beginsDeletion || self.isEssential }
+    var isNotable: Bool {
+        guard !self.beginsDeletion, !self.isEssential else { return true }
+        let paths = ["metadata.finalizers", "metadata.ownerReferences"]
+        return self.json["user"]?.string?.hasPrefix("system:") == false
+            && paths.contains { self.object?.json[at: $0] != self.previous?.json[at: $0] }
+    }
+
+    /// True for a change by one of Kubernetes' own controllers, and for any while the object was being deleted.
+    var isReaction: Bool {
+        guard self.verb == "changed" else { return false }
+        // An impersonation is recorded as "ada as bob".
+        let user = self.json.text("user").parts(" as ").last ?? ""
+        return self.previous?.isBeingDeleted == true
+            || ["system:node:", "system:kube-", "system:apiserver"].contains(where: user.hasPrefix)
+            || (user.hasPrefix("system:serviceaccount:kube-system:")
+                && Self.controllers.contains(where: user.hasSuffix))
+    }
 
     var verb: String {
         if self.beginsDeletion { return "marked for deletion" }
@@ -70,10 +89,9 @@ extension Session {
                 throw CommandError("\(query.resource.plural) have no history, because they are not kept in the store")
             }
             found = changes.filter(isWanted) + found
-            guard found.count < count, page["more"] == true, let first = changes.first,
-                (1...until).contains(first.revision)
+            guard found.count < count, page["more"] == true, let next = page["nextUntilRevision"]?.integer, next < until
             else { return Array(found.suffix(count)) }
-            until = first.revision - 1
+            until = next
         }
     }
 }

@@ -3,44 +3,28 @@ internal import Documents
 internal import KubernetesAPI
 internal import KubernetesClient
 
-/// Finds the objects that differ between a moment in the history and now, for `mctl diff --since`.
+/// Finds the objects that differ between a moment in the history and now.
 struct PastComparison {
-    /// The resources that follow from others, and change all the time.
-    private static let derived: Set = ["events", "events.events.k8s.io", "endpoints", "leases.coordination.k8s.io"]
-
     let session: Session
     /// Without arguments it stands for all objects that no controller has made.
     let selection: ObjectSelection
 
-    /// Returns the essence of each object then and now; null stands for none.
-    func versions(since moment: Moment) async throws -> [ObjectComparison.Versions] {
-        let revision = try await self.session.revision(at: moment, isStart: true)
-        var (selection, failures) = (self.selection, [any Error]())
-        let isSurvey = selection.arguments.isEmpty && !selection.hasFiles
-        if isSurvey { selection.arguments = [try await self.types().joined(separator: ",")] }
-        var (versions, unread) = ([ObjectComparison.Versions](), [String]())
+    /// Returns the essence of each object then and now; null stands for none. The object is that of then, if any.
+    func versions(since revision: Int64) async throws -> [ObjectComparison.Versions] {
+        var (selection, failures, versions) = (self.selection, [any Error](), [ObjectComparison.Versions]())
+        var survey = try await Survey(&selection, self.session)
         for query in try await selection.queries(self.session, failures: &failures) {
             do {
-                versions += try await self.versions(query, since: revision).filter { version in
-                    !isSurvey
-                        || !version.object.json.list("metadata.ownerReferences").contains { $0["controller"] == true }
+                versions += try await self.versions(query, since: revision).filter {
+                    survey?.includes($0.object) != false
                 }
-            } catch let error as StatusError where isSurvey && (error.isForbidden || error.reason == .badRequest) {
-                unread.append(query.resource.plural)
+            } catch {
+                guard survey?.skip(query, after: error) == true else { throw error }
             }
         }
         try failures.throwAll()
-        if !unread.isEmpty {
-            self.session.terminal.writeError("Warning: could not compare \(unread.joined(separator: ", "))\n")
-        }
+        try survey?.finish()
         return versions
-    }
-
-    private func types() async throws -> [String] {
-        let isClusterWide = self.selection.selectors?.allNamespaces == true
-        return try await self.session.discover().preferred
-            .filter { $0.verbs.contains("watch") && ($0.isNamespaced || isClusterWide) }
-            .map(\.groupResource.description).filter { !Self.derived.contains($0) }
     }
 
     private func versions(_ query: ObjectSelection.Query, since revision: Int64) async throws -> [ObjectComparison

@@ -14,8 +14,9 @@ struct Revival {
     /// The things that do not come back with the object.
     private(set) var warnings: [String] = []
 
+    /// - Parameter revision: one at which the object existed, together with all that was deleted with it.
     /// - Throws: `CommandError` for an object that a controller has made.
-    init(_ deleted: Manifest, _ session: Session) async throws {
+    init(_ deleted: Manifest, at revision: Int64, _ session: Session) async throws {
         let owners = deleted.json.list("metadata.ownerReferences")
         if let owner = owners.first(where: { $0["controller"] == true }) {
             let title = Cause.clean("\(owner.text("kind").lowercased())/\(owner.text("name"))")
@@ -26,21 +27,26 @@ struct Revival {
         }
         self.object = deleted.withBookkeeping(of: .null)
         if !owners.isEmpty { self.warnings.append("it has no owners any more, since theirs may be other UIDs by now") }
+        let rest = "\(MctlCommand.name) undo --deleted --to \(revision)"
         switch deleted.resource.objectPrefix {
         case "job.batch": self.reviveJob()
         case "persistentvolumeclaim": try await self.reviveClaim(session)
         // A volume that is bound to a claim which is gone would be reclaimed, and its data deleted.
         case "persistentvolume": self.remove("spec.claimRef.uid", "spec.claimRef.resourceVersion")
         case "pod": self.remove("spec.nodeName", "spec.ephemeralContainers")
-        case "namespace":
-            let command = "\(MctlCommand.name) history all,configmaps,secrets -n \(deleted.name)"
-            self.warnings.append("it is empty. `\(command)` shows what else to undo")
+        case "namespace": self.warnings.append("it is empty. `\(rest) -n \(deleted.name)` brings its objects back")
         case "customresourcedefinition.apiextensions.k8s.io":
-            self.warnings.append(
-                "its objects are not back. `\(MctlCommand.name) history \(deleted.name) -A` shows them"
-            )
+            self.warnings.append("its objects are not back. `\(rest) -A \(deleted.name)` brings them back")
         default: break
         }
+    }
+
+    /// The order in which objects are created. Workloads find their PVCs in place, and a new quota, which refuses
+    /// everything until it has been counted, comes last.
+    static func rank(of object: Manifest) -> Int {
+        if !object.resource.isNamespaced { return 0 }
+        if object.resource.objectPrefix == "resourcequota" { return 3 }
+        return ["spec.template", "spec.jobTemplate", "spec.containers"].contains(where: object.json.has) ? 2 : 1
     }
 
     private mutating func remove(_ paths: String...) {
@@ -61,7 +67,9 @@ struct Revival {
         where Self.bindingAnnotations.contains(where: member.key.hasPrefix) {
             self.object.json[at: "metadata.annotations", key: member.key] = nil
         }
-        guard let name = self.object.json.text("spec.volumeName").nonEmpty else { return }
+        // The API does not validate this field. A name that would need quoting in a command is that of no volume.
+        let name = self.object.json.text("spec.volumeName")
+        guard !name.isEmpty, Cause.quoted(name) == name, !name.hasPrefix("-"), !name.contains("/") else { return }
         let volumes = GroupVersionResource(group: "", version: "v1", resource: "persistentvolumes")
         do {
             guard let volume = try await session.find(APIRequest(.get, volumes, name: name)),

@@ -12,11 +12,25 @@ struct UndoCommand: ChangingCommand {
         discussion: """
             Examples:
 
-              mctl undo deployment/web                   Its last change, or its deletion.
-              mctl undo configmap/app --revision 4711    That change, unless there is a later one.
-              mctl undo configmap/app --to 30m           All changes of the last 30 minutes.
+              mctl undo deployment/web                  Its last change or deletion.
+              mctl undo configmap/app --revision 4711   That change, if it is the last.
+              mctl undo configmap/app --to 30m          All changes of 30 minutes.
+              mctl undo --deleted --to 30m -n shop      All deletions in a namespace.
             """
     )
+
+    /// The words for an object in messages.
+    private struct Subject {
+        let title: String
+        /// The command that shows its history.
+        let history: String
+
+        init(_ query: ObjectSelection.Query) {
+            self.title = "\(query.resource.objectPrefix)/\(query.request.name ?? "")"
+            let place = query.request.namespace.map { " -n \($0)" } ?? ""
+            self.history = "`\(MctlCommand.name) history \(self.title)\(place)`"
+        }
+    }
 
     /// Controllers may write the status between reading an object and replacing it.
     private static let attemptsMax = 5
@@ -27,9 +41,16 @@ struct UndoCommand: ChangingCommand {
     @Argument(help: "TYPE NAME ... or TYPE/NAME ...") var targets: [String] = []
     @Option(help: "The change to take back, which must be the object's last.") var revision: Int64?
     @Option(help: "Return to the version of \(Moment.help).") var to: String?
+    @Flag(help: "With --to, bring back all objects that were deleted since then, or those of the named types.")
+    var deleted = false
+    @Flag(name: [.customShort("A"), .long], help: "With --deleted, look in the whole cluster.") var allNamespaces =
+        false
 
     func run(_ session: Session) async throws {
-        guard !self.targets.isEmpty else {
+        guard self.deleted ? self.to != nil : !self.allNamespaces else {
+            throw CommandError.usage("--deleted needs --to, and --all-namespaces needs --deleted", of: "undo")
+        }
+        guard !self.targets.isEmpty || self.deleted else {
             throw CommandError.usage("name an object, such as deployment/web", of: "undo")
         }
         guard self.revision == nil || self.to == nil else {
@@ -44,51 +65,108 @@ struct UndoCommand: ChangingCommand {
         } else {
             try await session.historyExtent()
         }
+        if let goal, self.deleted { return try await self.reviveAll(at: goal, by: &writer) }
         for query in try await ObjectSelection(arguments: self.targets).queries(session, failures: &failures) {
             await failures.collect { try await self.undo(query, to: goal, by: &writer) }
         }
         try failures.throwAll()
     }
 
+    /// Creates the objects that existed at a revision and are gone, and names those that only differ.
+    private func reviveAll(at revision: Int64, by writer: inout ObjectWriter) async throws {
+        var (selectors, failures) = (try SelectorOptions.parse([]), [any Error]())
+        selectors.allNamespaces = self.allNamespaces
+        let selection = ObjectSelection(arguments: self.targets, selectors: selectors, listsByDefault: true)
+        let versions = try await PastComparison(session: writer.session, selection: selection).versions(since: revision)
+            .filter { $0.sides[0] != .null && !$0.object.isMadeByController && !$0.object.isBeingDeleted }
+        let gone = versions.filter { $0.sides[1] == .null }.map(\.object)
+        for object in gone.sorted(by: { (Revival.rank(of: $0), $0.title) < (Revival.rank(of: $1), $1.title) }) {
+            await failures.collect {
+                try await self.revive(object, at: revision, remark: " as of revision \(revision)", by: &writer)
+            }
+        }
+        let terminal = writer.session.terminal
+        if gone.isEmpty { terminal.writeError("None of these objects was deleted since revision \(revision).\n") }
+        for title in versions.filter({ $0.sides[1] != .null }).map(\.object.title).sorted() {
+            terminal.writeError("Warning: \(Cause.clean(title)) has changed since, and stays as it is\n")
+        }
+        try failures.throwAll()
+    }
+
+    private func revive(_ object: Manifest, at revision: Int64, remark: String, by writer: inout ObjectWriter)
+        async throws
+    {
+        let revival = try await Revival(object, at: revision, writer.session)
+        do {
+            try writer.report(try await writer.send(.create, revival.object), "created again\(remark)")
+        } catch let error as StatusError where error.isNotFound && error.message.hasPrefix("namespaces ") {
+            let namespace = "namespace/\(object.namespace ?? "")"
+            throw CommandError("\(object.title) needs its namespace; first run `\(MctlCommand.name) undo \(namespace)`")
+        }
+        for warning in revival.warnings { writer.session.terminal.writeError("Warning: \(warning)\n") }
+    }
+
     private func undo(_ query: ObjectSelection.Query, to goal: Int64?, by writer: inout ObjectWriter) async throws {
-        let (session, title) = (writer.session, "\(query.resource.objectPrefix)/\(query.request.name ?? "")")
-        let (wanted, expected, remark): (Manifest, JSONValue?, String)
+        let (session, subject) = (writer.session, Subject(query))
+        var change: PastChange?
+        let (former, remark, revision): (Manifest, String, Int64)
         if let goal {
             guard let json = try await session.find(query.at(goal).request) else {
-                let history = "`\(MctlCommand.name) history \(title)`"
-                throw CommandError("\(title) did not exist at revision \(goal); \(history) shows when it did")
+                throw CommandError("\(subject.title) did not exist at revision \(goal); see \(subject.history)")
             }
-            wanted = Manifest(resource: query.resource, json: json)
-            expected = try await self.live(query, session)?.essence
-            remark = "as it was at revision \(goal)"
+            (former, remark, revision) = (
+                Manifest(resource: query.resource, json: json), " as of revision \(goal)", goal
+            )
         } else {
-            let (change, previous) = try await self.lastChange(query, title: title, session)
-            expected = change.beginsDeletion ? .none : change.object?.essence
-            (wanted, remark) = (previous, "as it was before \(change.origin)")
+            let last = try await self.lastChange(query, session)
+            change = last.change
+            (former, remark, revision) = (
+                last.previous, ", undoing \(last.change.origin)", last.change.revision.plus(-1)
+            )
         }
         for attempt in 1...Self.attemptsMax {
             let live = try await self.live(query, session)
-            guard live?.essence == expected else {
+            if let change, live?.uid != (change.beginsDeletion ? nil : change.object?.uid) {
                 throw CommandError(
-                    "\(title) has changed just now, so nothing was undone; see `\(MctlCommand.name) history \(title)`"
+                    "\(subject.title) has changed just now, so nothing was undone; see \(subject.history)"
                 )
             }
-            guard let live else {
-                let revival = try await Revival(wanted, session)
-                try writer.report(try await writer.send(.create, revival.object), "restored \(remark)")
-                for warning in revival.warnings { session.terminal.writeError("Warning: \(warning)\n") }
-                return
+            guard let live else { return try await self.revive(former, at: revision, remark: remark, by: &writer) }
+            var wanted = former
+            do throws(JSONValue.Overlap) {
+                if let later = change?.object {
+                    wanted.json = try live.essence.reverting(from: later.essence, to: former.essence)
+                }
+            } catch {
+                throw CommandError(
+                    "\(Cause.clean(error.path)) of \(subject.title) has changed again, so nothing was undone. "
+                        + "See \(subject.history); --to \(revision) takes back the later changes, too"
+                )
             }
-            guard live.essence != wanted.essence else { return try writer.report(live, "unchanged") }
+            let restored = try Self.replacement(of: live, by: wanted)
+            guard live.essence != restored.essence else { return try writer.report(live, "unchanged") }
+            let fields = live.summary(from: live.essence, to: restored.essence).map { ": " + $0 } ?? ""
             do {
-                return try writer.report(
-                    try await writer.send(.update, wanted.withBookkeeping(of: live.json)),
-                    "restored \(remark)"
-                )
+                return try writer.report(try await writer.send(.update, restored), "restored\(remark)\(fields)")
             } catch let error as StatusError where error.isConflict && attempt < Self.attemptsMax {
                 continue
             }
         }
+    }
+
+    /// A volume keeps its present claim. With a former one it would be released, and its data might be deleted.
+    private static func replacement(of live: Manifest, by wanted: Manifest) throws -> Manifest {
+        var result = wanted.withBookkeeping(of: live.json)
+        guard live.resource.objectPrefix == "persistentvolume" else { return result }
+        result.json[at: "spec.claimRef"] = live.json[at: "spec.claimRef"]
+        let policy = "spec.persistentVolumeReclaimPolicy"
+        guard
+            live.json.text("status.phase") == "Bound" || live.json.text(policy) != "Retain"
+                || result.json.text(policy) == "Retain"
+        else {
+            throw CommandError("\(live.title) is not bound, so its former reclaim policy could delete its data")
+        }
+        return result
     }
 
     private func live(_ query: ObjectSelection.Query, _ session: Session) async throws -> Manifest? {
@@ -103,30 +181,37 @@ struct UndoCommand: ChangingCommand {
         return object
     }
 
-    /// Returns the change to take back, and the version before it.
-    private func lastChange(_ query: ObjectSelection.Query, title: String, _ session: Session) async throws
-        -> (PastChange, Manifest)
+    /// Returns the change to take back, and the version before it. The cluster's reactions to a change do not count.
+    private func lastChange(_ query: ObjectSelection.Query, _ session: Session) async throws
+        -> (change: PastChange, previous: Manifest)
     {
-        let history = "`\(MctlCommand.name) history \(title)`"
-        let changes = try await session.changes(query, count: 2, where: \.isNotable)
+        let (title, history) = (Subject(query).title, Subject(query).history)
+        let changes = try await session.changes(query, count: 2) { change in
+            change.isNotable && (!change.isReaction || change.revision == self.revision)
+        }
         guard let last = changes.last else {
-            throw CommandError("the history has no change of \(title); check the name and the namespace")
+            let place = query.request.namespace.map { " in the namespace \($0)" } ?? ""
+            let start = try await session.historyStart()
+            throw CommandError("the history, which begins at \(start), has no change of \(title)\(place)")
         }
         // The request for a deletion and its completion are one change.
         let change = last.object == nil && changes[0].beginsDeletion ? changes[0] : last
         if let revision, revision != change.revision, revision != last.revision {
-            guard revision < change.revision else {
-                throw CommandError("revision \(revision) is no change of \(title) that can be undone; see \(history)")
-            }
             throw CommandError(
-                "\(title) was \(change.verb) after revision \(revision), in \(change.origin), so nothing was undone. "
-                    + "See \(history); --to \(revision - 1) takes back the later changes, too"
+                "the last change of \(title) is \(change.origin), so nothing was undone. "
+                    + "See \(history); --to REVISION returns to an earlier version, whatever came later"
             )
         }
         guard let previous = change.previous else {
             throw CommandError(
                 "the last change of \(title) is its creation in \(change.origin), and undo deletes nothing. "
                     + "If \(history) shows an earlier object of that name, --to REVISION returns to it"
+            )
+        }
+        guard change.isEssential || change.beginsDeletion else {
+            throw CommandError(
+                "the last change of \(title), \(change.origin), is to its finalizers or owners, which undo leaves "
+                    + "alone. See \(history); --to REVISION takes back earlier changes"
             )
         }
         return (change, previous)

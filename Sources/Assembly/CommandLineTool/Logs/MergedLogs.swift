@@ -15,6 +15,8 @@ struct MergedLogs: Sendable {
         var request: APIRequest
     }
 
+    private static let colours = Mutex(TextMap<TerminalStyle.Rendition>())
+
     let session: Session
     /// The parameters that choose the lines of the logs that exist at the start.
     let range: [(name: String, value: String)]
@@ -99,19 +101,25 @@ struct MergedLogs: Sendable {
         self.session.terminal.write(source.prefix + (self.showsTime ? line.stamp : []) + line.text + [0x0A])
     }
 
+    /// Gives each source the next colour, so that the first five all differ.
+    private static func colour(of title: String) -> TerminalStyle.Rendition {
+        let all: [TerminalStyle.Rendition] = [.green, .yellow, .cyan, .magenta, .blue]
+        return Self.colours.withLock { known in
+            let colour = known[title] ?? all[known.count % all.count]
+            known[title] = colour
+            return colour
+        }
+    }
+
     private func sources(of pod: CoreV1.Pod) -> [Source] {
         let all =
             (pod.spec.initContainers + pod.spec.containers).map(\.name)
             + pod.spec.ephemeralContainers.map(\.ephemeralContainerCommon.name)
         let one = self.container ?? (try? PodContainer.choose(nil, in: pod, quiet: true, self.session.terminal))?.name
-        let colours: [TerminalStyle.Rendition] = [.green, .yellow, .blue, .magenta, .cyan]
         return (self.takesAllContainers ? all : [one ?? ""]).map { name in
             let status = pod.status.allContainerStatuses.first { $0.name == name }
             let title = "[pod/\(pod.metadata.name)/\(name)] "
-            let prefix = TerminalStyle.output.paint(
-                title,
-                colours[title.utf8.reduce(0) { $0 + Int($1) } % colours.count]
-            )
+            let prefix = TerminalStyle.output.paint(title, Self.colour(of: title))
             return Source(
                 id: status?.state.waiting == nil
                     ? status?.containerID.nonEmpty : status?.lastState.terminated?.containerID,

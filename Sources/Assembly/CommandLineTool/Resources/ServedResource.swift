@@ -14,6 +14,8 @@ struct ServedResource: Hashable, Sendable {
     var isNamespaced: Bool
     /// Empty unless the server has told them.
     var verbs: [String] = []
+    /// False if a field `status` is written together with the rest of an object.
+    var hasStatusSubresource = true
 
     var groupVersionKind: GroupVersionKind {
         GroupVersionKind(group: self.group, version: self.version, kind: self.kind)
@@ -77,7 +79,8 @@ extension ServedResource {
             shortNames: found.shortNames,
             categories: found.categories,
             isNamespaced: found.scope == .namespaced,
-            verbs: found.verbs
+            verbs: found.verbs,
+            hasStatusSubresource: found.subresources.contains { $0.subresource == "status" }
         )
     }
 }

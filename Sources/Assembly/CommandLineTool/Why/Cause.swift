@@ -68,7 +68,7 @@ struct Cause {
     }
 
     /// Quotes a word for the shell, since parts of a command come from objects that others have written.
-    private static func quoted(_ word: String) -> String {
+    static func quoted(_ word: String) -> String {
         let isPlain =
             !word.isEmpty && word.utf8.allSatisfy { NameRules.isAlphanumeric($0) || "-_./=:,".utf8.contains($0) }
         return isPlain ? word : "'" + word.replacing("'", with: #"'\''"#) + "'"

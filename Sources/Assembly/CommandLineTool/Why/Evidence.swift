@@ -159,7 +159,7 @@ final class Evidence {
             let table = String(decoding: bytes ?? [], as: UTF8.self)
             if table.contains("local_address") { return Self.listeners(table) }
         }
-        self.gaps.append("the open ports of \(pod.title) (cat cannot be run there)")
+        self.gaps.append("the open ports of \(pod.title) (that takes the right to exec, and cat in the image)")
         return nil
     }
 

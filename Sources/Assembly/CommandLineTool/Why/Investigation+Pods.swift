@@ -35,6 +35,20 @@ extension Investigation {
             return await self.missingData(failure, of: pod)
                 ?? Cause(pod, "SetupFails", message: "its volumes or its network cannot be set up", details: [failure])
         }
+        let sidecars = pod.json.list("spec.initContainers").filter { $0["restartPolicy"] == "Always" }.map {
+            $0["name"]
+        }
+        if let running = pod.json.list("status.initContainerStatuses").first(where: {
+            $0.has("state.running") && !sidecars.contains($0["name"])
+        }) {
+            let name = running.text("name")
+            return Cause(
+                pod,
+                "InitContainerRuns",
+                message: "it waits for its init container \(name), which still runs",
+                details: await self.evidence.lastLines(of: name, in: pod, isPrevious: false)
+            )
+        }
         let waitsFor = pod.condition("Initialized")["status"] == "False" ? "Initialized" : "Ready"
         return Cause(
             pod,
@@ -69,7 +83,7 @@ extension Investigation {
                 return Cause(
                     pod,
                     "ClaimMissing",
-                    message: "there is no PVC \(name)"
+                    message: "there is no PVC named \(name)"
                         + Self.guess(await self.evidence.similar("persistentvolumeclaims", to: name, in: pod.namespace))
                 )
             }
@@ -312,10 +326,12 @@ extension Investigation {
                 let name = text.cut(at: " in \(kind) ").tail?.parts("/").last
             {
                 let patch: JSONValue = [kind == "Secret" ? "stringData" : "data": [key: "VALUE"]]
+                let keys = await self.evidence.object(type + "s", name, in: pod.namespace)?.json.members("data") ?? []
+                let guess = Self.guess(Spelling.similar(to: key, among: keys.map(\.key)).first)
                 return Cause(
                     pod,
                     "KeyMissing",
-                    message: "the \(kind) \(name) has no key \(key)",
+                    message: "the \(kind) \(name) has no key \(key)\(guess)",
                     fix: ["patch", "\(type)/\(name)", "-p", patch.text]
                 )
             }

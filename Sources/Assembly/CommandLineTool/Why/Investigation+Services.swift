@@ -172,7 +172,10 @@ extension Investigation {
             )
         }
         guard ingress.json.list("status.loadBalancer.ingress").isEmpty else {
-            guard let warning = await self.evidence.event(about: ingress) else { return nil }
+            // The Services and Secrets have been found above, so a warning that one is missing is out of date.
+            guard let warning = await self.evidence.event(about: ingress), !warning.hasSuffix(" does not exist") else {
+                return nil
+            }
             return Cause(
                 ingress,
                 "Warned",

@@ -99,7 +99,7 @@ extension Investigation {
             (reason, why) = ("QuotaNeedsResources", "the quota \(quota) admits only pods with requests or limits")
             fix = [
                 "set", "resources", await self.evidence.workload(of: owner).shortTitle,
-                "--limits=cpu=AMOUNT,memory=AMOUNT",
+                text.contains("limits.") ? "--limits=cpu=AMOUNT,memory=AMOUNT" : "--requests=cpu=AMOUNT,memory=AMOUNT",
             ]
         } else if let account = text.between("serviceaccount \"", "\" not found") {
             (reason, why, fix) = (

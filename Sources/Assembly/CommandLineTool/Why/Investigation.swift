@@ -7,6 +7,9 @@ struct Investigation {
     /// The limit on the pods of one workload or Service that are examined.
     static let podsMax = 10
 
+    /// The conditions by which kinds without rules of their own are judged.
+    private static let healthConditions = ["Ready", "Available", "AbleToScale"]
+
     let evidence: Evidence
     /// False in a survey, which looks into a pod only if a Service names a port that the pod does not declare.
     var isThorough = true
@@ -33,12 +36,12 @@ struct Investigation {
                 to: await self.survey(object.name)
             )
         default:
-            guard let failed = ["Ready", "Available"].map(object.condition).first(where: { $0["status"] == "False" })
+            guard let failed = Self.healthConditions.map(object.condition).first(where: { $0["status"] == "False" })
             else { return nil }
             return Cause(
                 object,
                 "NotReady",
-                message: "it is not \(failed.text("type").lowercased())",
+                message: "its condition \(failed.text("type")) is False",
                 details: [failed.text("message")]
             )
         }

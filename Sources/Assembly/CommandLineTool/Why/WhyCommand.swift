@@ -10,8 +10,8 @@ struct WhyCommand: SessionCommand {
             Examples:
 
               mctl why                          All that is unwell in the namespace.
-              mctl why deployment/web           The causes, down to the thing to change.
-              mctl why connect pod/a svc/b:80   Check DNS, endpoints, policies and the port.
+              mctl why deployment/web           The causes, and the thing to change.
+              mctl why connect pod/a svc/b:80   Check DNS, endpoints, policies, port.
 
             It changes nothing. The exit status is 2 if something is wrong.
             """
@@ -82,10 +82,14 @@ struct WhyCommand: SessionCommand {
             try await ObjectSelection(arguments: self.targets, listsByDefault: true).forEach(session) {
                 objects.append($0)
             }
-            return (
-                await investigation.causes(of: objects),
-                "Nothing is wrong with \(objects.count == 1 ? objects[0].shortTitle : "\(objects.count) objects")"
-            )
+            var verdict = "Nothing is wrong with "
+            verdict += objects.count == 1 ? objects[0].shortTitle : "\(objects.count) objects"
+            if objects.count == 1, objects[0].resource.objectPrefix == "persistentvolumeclaim",
+                objects[0].json.text("status.phase") == "Pending"
+            {
+                verdict += ": it waits for a pod that uses it, or for its new volume"
+            }
+            return (await investigation.causes(of: objects), verdict)
         }
         var causes = await investigation.causes(of: evidence.list("nodes") ?? [])
         guard self.allNamespaces else {
@@ -112,7 +116,7 @@ struct WhyCommand: SessionCommand {
             throw usage
         }
         let (port, transport) = String(target[colon...].dropFirst()).cut(at: "/")
-        guard !port.isEmpty, Int(port).map((1...65_535).contains) ?? true,
+        guard !port.isEmpty, !target.contains("://"), Int(port).map((1...65_535).contains) ?? true,
             ["TCP", "UDP"].contains(transport?.uppercased() ?? "TCP")
         else { throw usage }
         let source = try await ConnectionInvestigation.pod(self.targets[1], investigation.evidence.session)
@@ -123,6 +127,8 @@ struct WhyCommand: SessionCommand {
             transport: transport?.uppercased() ?? "TCP"
         )
         let cause = try await connection.cause(to: String(target[..<colon].trimmingPrefix("[").prefix { $0 != "]" }))
-        return (cause.map { [$0] } ?? [], "No object of the cluster keeps \(source.title) from \(target)")
+        return (
+            cause.map { [$0] } ?? [], "Nothing in the cluster blocks a connection from \(source.title) to \(target)"
+        )
     }
 }

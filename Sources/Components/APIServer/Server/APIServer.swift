@@ -270,10 +270,7 @@ package final class APIServer: Sendable {
             if let definitions = self.definitions { group.addPart("custom resources") { await definitions.run() } }
             if let index = self.service.stored.podsByNode { group.addPart("pod index") { await index.run() } }
             if let encryption = self.encryption {
-                group.addPart("encryption at rest") {
-                    // The versions that an old key protects, or none, must not outlive the change by hours.
-                    await encryption.run(self.baseStore) { self.history.mark($0, isBarrier: true) }
-                }
+                group.addPart("encryption at rest") { await encryption.run(self.baseStore, history: self.history) }
             }
             let addresses = try await self.server.bind()
             let bootstrap = self.bootstrap(port: addresses.lazy.compactMap(\.port).first ?? 0)

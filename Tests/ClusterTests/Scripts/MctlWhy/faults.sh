@@ -37,6 +37,7 @@ k delete namespace leaving --wait=false >/dev/null
     deployment unready 'readinessProbe: {httpGet: {port: 8080, path: /missing}, periodSeconds: 2}'
     deployment killed 'startupProbe: {tcpSocket: {port: 1}, periodSeconds: 1, failureThreshold: 1}'
     deployment crash 'command: [sh, -c, "echo no database; exit 3"]'
+    deployment init '' "initContainers: [{name: wait, image: '$IMAGE', command: [sleep, '9000']}]"
     deployment command 'command: [missing]'
     deployment hungry 'command: [sh, -c, "x=x; while :; do x=$x$x; done"], resources: {limits: {memory: 16Mi}}'
     deployment class '' 'volumes: [{name: v, persistentVolumeClaim: {claimName: data}}]'
@@ -45,6 +46,7 @@ k delete namespace leaving --wait=false >/dev/null
     deployment local 'command: [httpd, -f, -p, "127.0.0.1:8080"]'
     for name in limited hooked strict; do deployment $name '' '' "namespace: $name"; done
     service typo 'app: helo' 8080; service port 'app: hello' 80; service named 'app: hello' nameless; service local 'd: local' 8080
+    object autoscaling/v2/HorizontalPodAutoscaler lost 'spec: {maxReplicas: 2, scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: lost}}'
     ingress chain typo 80; ingress service helo 80; ingress port hello 81; ingress class hello 80
 } | k create -f - >/dev/null
 sort > $D/expected <<'TEXT'
@@ -59,6 +61,7 @@ deployment/key KeyMissing
 deployment/unready ReadinessProbeFails
 deployment/killed StartupProbeFails
 deployment/crash Crashes
+deployment/init InitContainerRuns
 deployment/command CannotStart
 deployment/hungry OOMKilled
 deployment/class StorageClassMissing
@@ -84,6 +87,7 @@ causes_agree() {
 }
 echo "== wrong causes"; eventually causes_agree
 echo "== healthy"; mctl why deploy/hello svc/hello; echo $?
+echo "== autoscaler"; is_lost() { mctl why hpa/lost | grep AbleToScale; }; eventually is_lost
 echo "== chain"; mctl why ingress/chain; echo $?
 echo "== without rights"; mctl why --as nobody | cut -d , -f 1
 echo "== not mended"

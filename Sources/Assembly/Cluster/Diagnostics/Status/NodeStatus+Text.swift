@@ -74,7 +74,8 @@ extension NodeStatus {
 
     private func text(_ history: History) -> String {
         let reach = TextColumns.age(max(0, self.time &- history.begin))
-        return "the last \(reach), in \(history.bytes >> 20) of \(history.maxBytes >> 20) MiB"
+        let limits = "\(TextColumns.age(history.retentionSeconds)) and \(history.maxBytes >> 20) MiB"
+        return "reaches back \(reach) and takes \(history.bytes >> 20) MiB; its limits are \(limits)"
     }
 
     private func text(_ record: Record?) -> String {

@@ -55,9 +55,11 @@ struct NodeStatus: Codable, Sendable {
         var begin: Int64
         var bytes: Int64
         var maxBytes: Int64
+        var retentionSeconds: Int64
 
         init(_ extent: JSONValue) {
             self.begin = extent["oldest"]?["time"]?.string.flatMap(TimeText.decode(_:))?.seconds ?? 0
+            self.retentionSeconds = extent["retentionSeconds"]?.integer ?? 0
             (self.bytes, self.maxBytes) = (extent["bytes"]?.integer ?? 0, extent["maxBytes"]?.integer ?? 0)
         }
     }

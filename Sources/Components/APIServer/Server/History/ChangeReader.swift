@@ -10,7 +10,8 @@ internal import Wire
 /// versions of a single object are followed in the store itself, which has all of them.
 struct ChangeReader {
     static let changesMax = 500
-    private static let bytesMax = 8 << 20
+    private static let bytesMax = 4 << 20
+    private static let overheadBytes = 512
 
     let call: ResourceCall
     let history: StoreHistory
@@ -63,7 +64,10 @@ struct ChangeReader {
                 revision = entry.point.revision - 1
             }
         }
-        return ["changes": .array(self.found.reversed()), "more": .bool(self.isFull)]
+        return [
+            "changes": .array(self.found.reversed()), "more": .bool(self.isFull),
+            "nextUntilRevision": .integer(revision),
+        ]
     }
 
     /// Returns the revision of a key's last write or deletion up to a revision; nil if there is none in the range.
@@ -109,8 +113,10 @@ struct ChangeReader {
         let previous = try await self.object(at: key, revision: revision - 1)
         guard object != nil || previous != nil else { return }
         var change: JSONObject = ["revision": .integer(revision), "time": .null, "user": .null]
-        if let entry { change["time"] = HistoryEndpoint.json(entry.point.time) }
-        if let user = entry?.user, !user.isEmpty { change["user"] = .string(user) }
+        if let entry {
+            change["time"] = HistoryEndpoint.json(entry.point.time)
+            change["user"] = .string(entry.user.isEmpty ? "system:apiserver" : entry.user)
+        }
         change["type"] = .string(object == nil ? "DELETED" : previous == nil ? "ADDED" : "MODIFIED")
         (change["object"], change["previous"]) = (try self.json(object), try self.json(previous))
         self.found.append(.object(change))
@@ -118,16 +124,15 @@ struct ChangeReader {
 
     /// A version that the selectors do not match counts as absent, as in a watch. The user may have the right to see
     /// only what they match.
-    private func object(at key: [UInt8], revision: Int64) async throws -> Message? {
+    private mutating func object(at key: [UInt8], revision: Int64) async throws -> Message? {
         guard let stored = try await self.store.get(key, revision: revision).value else { return nil }
+        // Versions that do not match count too, so that the work of one request is bounded.
+        self.bytes += stored.value.count + Self.overheadBytes
         let object = self.call.served(try self.call.codec.decode(stored))
         return self.selector.matches(object) ? object : nil
     }
 
-    private mutating func json(_ object: Message?) throws -> JSONValue {
-        guard let object else { return .null }
-        let bytes = MessageJSONEncoder.encode(object)
-        self.bytes += bytes.count
-        return try JSONParser.parse(bytes)
+    private func json(_ object: Message?) throws -> JSONValue {
+        try object.map { try JSONParser.parse(MessageJSONEncoder.encode($0)) } ?? .null
     }
 }

@@ -62,15 +62,14 @@ struct HistoryEndpoint: Sendable {
             throw StatusError.badRequest("atRevision and history exclude each other; use untilRevision")
         }
         try Self.check(revision, in: timeline)
-        guard revision >= earliest else {
-            throw StatusError(
-                .forbidden,
-                "the namespace \(request.info.namespace) was created after revision \(revision), and reading what "
-                    + "came before it needs the right to \(request.info.verb) \(request.info.resource) "
-                    + "in all namespaces"
+        if revision < earliest {
+            request.notes.warn(
+                "the namespace \(request.info.namespace) was created after revision \(revision), so it is shown empty. "
+                    + "To see an earlier one of that name takes rights in all namespaces"
             )
         }
-        return try await self.resources.respond(request, past: PastStore(base: self.history.store, revision: revision))
+        let past = PastStore(base: self.history.store, revision: max(revision, earliest))
+        return try await self.resources.respond(request, past: past)
     }
 
     /// A right in a namespace reaches back only to its creation, since the name may have belonged to another tenant.
@@ -120,7 +119,7 @@ struct HistoryEndpoint: Sendable {
         let time = TimeText.encode(seconds: oldest.time.secondsSinceEpoch + 1)
         return .expired(
             "\(moment) is not in the history, which begins at \(time) with revision \(oldest.revision). Choose a later "
-                + "one. The settings history.retention and history.maxBytes say how much is kept"
+                + "one. To keep more in future, see the settings history.retention and history.maxBytes"
         )
     }
 

@@ -76,12 +76,12 @@ final class EncryptionAtRest: Sendable {
     }
 
     /// Reloads the file and rewrites stale values until the task is cancelled.
-    /// - Parameter didRewrite: receives the revision from which on all values are stored by the current rules.
-    func run(_ store: any KeyValueStore, didRewrite: @escaping @Sendable (Int64) -> Void = { _ in }) async {
+    /// - Parameter history: the history to end, so that no version under a former key, or none, outlives it by hours.
+    func run(_ store: any KeyValueStore, history: StoreHistory? = nil) async {
         await withDiscardingTaskGroup { group in
             group.addTask { await self.file.watch(logger: self.logger) { try await self.use($0) } }
             group.addTask { await self.probe() }
-            group.addTask { await self.rewrite(store, didRewrite: didRewrite) }
+            group.addTask { await self.rewrite(store, history: history) }
         }
         let last = self.current.value
         for plugin in last.plugins + last.retired { await plugin.shutdown() }
@@ -132,14 +132,13 @@ final class EncryptionAtRest: Sendable {
         for plugin in ending { await plugin.shutdown() }
     }
 
-    private func rewrite(_ store: any KeyValueStore, didRewrite: (Int64) -> Void) async {
+    private func rewrite(_ store: any KeyValueStore, history: StoreHistory?) async {
         for await _ in self.changes {
             do {
+                let keys = self.rules.writingKeys
                 let count = try await self.rewriteStale(store)
-                if count > 0 {
-                    self.logger.info("re-encrypted stored values", metadata: ["count": "\(count)"])
-                    didRewrite(try await store.currentRevision())
-                }
+                if count > 0 { self.logger.info("re-encrypted stored values", metadata: ["count": "\(count)"]) }
+                try await history?.beginAnew(under: keys, evenIfSame: count > 0)
                 self.logger.succeeded(to: "re-encrypt stored values")
             } catch {
                 self.logger.failed(to: "re-encrypt stored values", cause: error, level: .error, patience: .zero)

@@ -26,6 +26,11 @@ struct EncryptionRules: Sendable {
         }
     }
 
+    /// Names the key with which each resource is written.
+    var writingKeys: [UInt8] {
+        Array(self.entries.map { $0.prefix + $0.transformer.sealers[0].prefix }.joined(separator: [0x0A]))
+    }
+
     func transformer(for key: [UInt8]) -> ValueTransformer? {
         self.entries.first { key.starts(with: $0.prefix) }?.transformer
     }

@@ -1,5 +1,8 @@
 /// An encryption provider: one way to encrypt and decrypt stored values.
 protocol ValueSealer: Sendable {
+    /// The bytes with which its values begin, which name the provider and its key.
+    var prefix: [UInt8] { get }
+
     /// True if the value was encrypted by this provider.
     func matches(_ value: [UInt8]) -> Bool
 

@@ -14,8 +14,10 @@ struct HistoryTimeline: Sendable {
     /// The parts before those, which can be deleted.
     private(set) var expired: [Part]
 
-    /// - Parameter present: the store's current revision and the current time, which become the last part.
-    init(_ parts: [Part], present: JournalSegment.Point, retention: HistoryRetention) {
+    /// - Parameters:
+    ///   - beginning: the revision before which nothing is retained.
+    ///   - present: the store's current revision and the current time, which become the last part.
+    init(_ parts: [Part], from beginning: Int64, present: JournalSegment.Point, retention: HistoryRetention) {
         let last = JournalSegment(at: present)
         let sorted =
             parts.filter { $0.summary.last.revision <= present.revision }
@@ -24,9 +26,10 @@ struct HistoryTimeline: Sendable {
         var bytes: Int64 = 0
         let start = sorted.indices.reversed().first { index in
             let summary = sorted[index].summary
+            let isFirst = index > 0 && sorted[index - 1].summary.last.revision < beginning
             let age = present.time - summary.last.time
             bytes = bytes.plus(summary.bytes)
-            return summary.isBarrier || bytes > retention.bytesMax || age >= retention.duration
+            return isFirst || bytes > retention.bytesMax || age >= retention.duration
         }
         self.parts = Array(sorted[(start ?? 0)...])
         self.expired = Array(sorted[..<(start ?? 0)])

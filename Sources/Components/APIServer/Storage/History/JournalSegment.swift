@@ -5,7 +5,7 @@ internal import Core
 /// It is stored as text. The first line is the summary, and each further one an entry, with keys and users
 /// percent-encoded:
 ///
-///     REVISION NANOSECONDS BYTES IS_BARRIER FIRST_REVISION FIRST_NANOSECONDS
+///     REVISION NANOSECONDS BYTES FIRST_REVISION FIRST_NANOSECONDS
 ///     REVISION NANOSECONDS KEY USER
 struct JournalSegment: Hashable, Sendable {
     /// A revision, and the time at which the store reached it.
@@ -26,18 +26,16 @@ struct JournalSegment: Hashable, Sendable {
     struct Summary: Hashable, Sendable {
         var first: Point
         var last: Point
-        /// The approximate size of the versions that the segment's writes have superseded.
+        /// The approximate size of the segment's writes.
         var bytes: Int64 = 0
-        /// True if the history must not reach back beyond `last`.
-        var isBarrier = false
     }
 
     private(set) var summary: Summary
     private(set) var entries: [Entry] = []
 
     /// Creates a segment without entries, which only says when the store was at a revision.
-    init(at point: Point, isBarrier: Bool = false) {
-        self.summary = Summary(first: point, last: point, isBarrier: isBarrier)
+    init(at point: Point) {
+        self.summary = Summary(first: point, last: point)
     }
 
     mutating func append(_ entry: Entry) {
@@ -72,7 +70,7 @@ extension JournalSegment {
     var encoded: [UInt8] {
         func text(_ point: Point) -> String { "\(point.revision) \(point.time.nanosecondsSinceEpoch)" }
         let summary = self.summary
-        var lines = ["\(text(summary.last)) \(summary.bytes) \(summary.isBarrier ? 1 : 0) \(text(summary.first))"]
+        var lines = ["\(text(summary.last)) \(summary.bytes) \(text(summary.first))"]
         for entry in self.entries {
             let key = PercentEncoding.encode(String(decoding: entry.key, as: UTF8.self), keeping: "/:")
             lines.append("\(text(entry.point)) \(key) \(PercentEncoding.encode(entry.user, keeping: ":@"))")
@@ -90,12 +88,11 @@ extension JournalSegment.Summary {
     /// Reads only the first line of a stored segment; nil if it is malformed.
     init?(segment bytes: [UInt8]) {
         let numbers = JournalSegment.words(bytes.prefix { $0 != UInt8(ascii: "\n") }).compactMap { Int64($0) }
-        guard numbers.count == 6, numbers.allSatisfy({ $0 >= 0 }) else { return nil }
+        guard numbers.count == 5, numbers.allSatisfy({ $0 >= 0 }) else { return nil }
         self.init(
-            first: .init(revision: numbers[4], time: Instant(nanosecondsSinceEpoch: numbers[5])),
+            first: .init(revision: numbers[3], time: Instant(nanosecondsSinceEpoch: numbers[4])),
             last: .init(revision: numbers[0], time: Instant(nanosecondsSinceEpoch: numbers[1])),
-            bytes: numbers[2],
-            isBarrier: numbers[3] != 0
+            bytes: numbers[2]
         )
     }
 }

@@ -31,19 +31,13 @@ struct RecordedStore: StoreLayer {
 
     func put(_ key: [UInt8], _ value: [UInt8], expectedModRevision: Int64?, lease: Int64) async throws -> PutOutcome {
         let outcome = try await self.base.put(key, value, expectedModRevision: expectedModRevision, lease: lease)
-        if case .stored(let revision) = outcome {
-            // The former version was about as large. A value with a lease becomes history without a further write.
-            let supersedes = expectedModRevision != 0 || lease != 0
-            self.history.record(key, revision: revision, superseded: supersedes ? value.count : 0)
-        }
+        if case .stored(let revision) = outcome { self.history.record(key, revision: revision, written: value.count) }
         return outcome
     }
 
     func delete(_ key: [UInt8], expectedModRevision: Int64?) async throws -> DeleteOutcome {
         let outcome = try await self.base.delete(key, expectedModRevision: expectedModRevision)
-        if case .deleted(let previous, let revision) = outcome {
-            self.history.record(key, revision: revision, superseded: previous.value.count)
-        }
+        if case .deleted(_, let revision) = outcome { self.history.record(key, revision: revision, written: 0) }
         return outcome
     }
 

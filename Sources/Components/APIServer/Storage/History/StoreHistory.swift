@@ -13,6 +13,8 @@ final class StoreHistory: Sendable {
     @TaskLocal static var user = ""
 
     private static let keys = ResourceKeys(prefix: "/martlet/history", isNamespaced: false)
+    /// The history does not reach back beyond the last write of this key.
+    private static let beginningKey = Array("/martlet/history-beginning".utf8)
     /// Leases are renewed all the time. With entries for them, an idle cluster would write twice as often.
     private static let renewed = ["/registry/leases/", "/registry/masterleases/"]
     private static let flushInterval = Duration.seconds(5)
@@ -29,7 +31,7 @@ final class StoreHistory: Sendable {
         var unwritten: [JournalSegment] = []
         /// True if the last of them takes further entries.
         var isOpen = false
-        /// The size of superseded versions that no segment has counted yet.
+        /// The size of the writes that no segment has counted yet.
         var uncountedBytes: Int64 = 0
     }
 
@@ -57,9 +59,9 @@ final class StoreHistory: Sendable {
     var isOn: Bool { self.retention.duration > .zero }
 
     /// Records a write that the store has acknowledged.
-    /// - Parameter superseded: the approximate size of the version that it has turned into history.
-    func record(_ key: [UInt8], revision: Int64, superseded: Int) {
-        let bytes = Int64(superseded + 2 * key.count + Self.overheadBytes)
+    /// - Parameter written: the size of the new value. The sum of these bounds the store's growth since a revision.
+    func record(_ key: [UInt8], revision: Int64, written: Int) {
+        let bytes = Int64(written + 2 * key.count + Self.overheadBytes)
         guard key.count <= Self.keyBytesMax, !Self.renewed.contains(where: { key.starts(with: $0.utf8) }) else {
             return self.state.withLock { $0.uncountedBytes = $0.uncountedBytes.plus(bytes) }
         }
@@ -80,15 +82,21 @@ final class StoreHistory: Sendable {
     }
 
     /// Records that the store is at a revision now.
-    /// - Parameter isBarrier: true to drop all earlier history.
-    func mark(_ revision: Int64, isBarrier: Bool = false) {
+    func mark(_ revision: Int64) {
         guard self.isOn else { return }
-        var segment = JournalSegment(at: .init(revision: revision, time: self.clock.now()), isBarrier: isBarrier)
+        var segment = JournalSegment(at: .init(revision: revision, time: self.clock.now()))
         self.state.withLock { state in
-            guard state.unwritten.count < Self.unwrittenMax || isBarrier else { return }
+            guard state.unwritten.count < Self.unwrittenMax else { return }
             segment.count(bytes: state.uncountedBytes)
             state = State(unwritten: state.unwritten + [segment])
         }
+    }
+
+    /// Drops all history unless it has been written under the same encryption keys.
+    /// - Parameter keys: the names of those keys.
+    func beginAnew(under keys: [UInt8], evenIfSame: Bool) async throws {
+        guard self.isOn, try await self.store.get(Self.beginningKey).value?.value != keys || evenIfSame else { return }
+        if case .stored(let revision) = try await self.store.put(Self.beginningKey, keys) { self.mark(revision) }
     }
 
     /// Writes the journal until the task is cancelled.
@@ -135,7 +143,8 @@ final class StoreHistory: Sendable {
             parts.append(HistoryTimeline.Part(summary: summary, key: value.key))
         }
         let present = JournalSegment.Point(revision: current, time: self.clock.now())
-        var timeline = HistoryTimeline(parts, present: present, retention: self.retention)
+        let beginning = try await self.store.get(Self.beginningKey, revision: current).value?.modRevision ?? 0
+        var timeline = HistoryTimeline(parts, from: beginning, present: present, retention: self.retention)
         // A restore, etcdctl or a kube-apiserver may have compacted further. The present can always be read.
         var (low, high, probe) = (0, timeline.parts.count - 1, 0)
         while low < high {

@@ -76,5 +76,5 @@ export async function isAllowed(verb, { group, resource }, { namespace, name }, 
   const spec = { resourceAttributes: { verb, group, resource, subresource, namespace, name } };
   const body = { apiVersion: 'authorization.k8s.io/v1', kind: 'SelfSubjectAccessReview', spec };
   return api('/apis/authorization.k8s.io/v1/selfsubjectaccessreviews', { method: 'POST', body })
-    .then((review) => review.status.allowed, () => false);
+    .then((review) => review.status.allowed);
 }

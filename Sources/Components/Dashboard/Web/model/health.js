@@ -2,9 +2,12 @@
 
 const [good, busy, bad, idle] = ['good', 'busy', 'bad', 'idle'].map((level) => (label) => ({ level, label }));
 
-/** Returns the conditions of an object. A custom resource may have anything in that field. */
+const textsOf = (object) =>
+  Object.fromEntries(Object.entries(object ?? {}).filter(([, value]) => typeof value === 'string'));
+
+/** Returns the conditions of an object. A custom resource may have anything in that field, so only texts count. */
 export const conditionsOf = ({ status }) =>
-  (Array.isArray(status?.conditions) ? status.conditions.filter((condition) => condition?.type) : []);
+  (Array.isArray(status?.conditions) ? status.conditions.map(textsOf).filter(({ type }) => type) : []);
 
 const condition = (object, type) => conditionsOf(object).find((candidate) => candidate.type === type);
 const holds = (object, type) => condition(object, type)?.status === 'True';

@@ -3,6 +3,8 @@
 /** The annotation in which `apply` keeps a copy of the whole manifest. */
 export const lastApplied = 'kubectl.kubernetes.io/last-applied-configuration';
 
+const keptAnnotations = [lastApplied, 'deployment.kubernetes.io/revision', 'deprecated.daemonset.template.generation'];
+
 function scalar(value) {
   const isPlain = typeof value === 'string' && /^([a-z/]|\d+[a-z]{1,2}$)[\w./:@=+ -]*(?<![: ])$/i.test(value)
     && !/: |^(true|false|null|yes|no|on|off|y|n|0x.*)$/i.test(value);
@@ -35,6 +37,13 @@ export function withoutBookkeeping(object) {
 
 /** Returns what people decide about an object, which leaves out its status too. */
 export const intentOf = (object) => ({ ...withoutBookkeeping(object), status: undefined });
+
+/** Returns the intent without the annotations that tools and controllers keep, as `mctl history` shows it. */
+export function essenceOf(object) {
+  const { metadata: { annotations: all = {}, ...metadata }, ...rest } = intentOf(object);
+  const own = Object.entries(all).filter(([key]) => !keptAnnotations.includes(key));
+  return { ...rest, metadata: { ...metadata, annotations: own.length ? Object.fromEntries(own) : undefined } };
+}
 
 export const haveSameIntent = (one, other) =>
   yamlLines(intentOf(one)).join('\n') === yamlLines(intentOf(other)).join('\n');

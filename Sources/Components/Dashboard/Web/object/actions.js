@@ -140,7 +140,9 @@ export function openDelete(subject) {
       const [hasHistory] = await Promise.all([readHistory().then(() => true, () => false), remove(['All'])]);
       return [
         difference(intentOf(object), null, subject.conceals),
-        hasHistory && !loss && [h('p.muted', {}, 'To bring it back afterwards:'), command(subject.undoCommand)],
+        subject.controller && h('p.muted', {}, `Its ${subject.controller.kind} makes a new one if it needs it.`),
+        hasHistory && !loss && !subject.controller
+          && [h('p.muted', {}, 'To bring it back afterwards:'), command(subject.undoCommand)],
       ];
     },
     async apply() {

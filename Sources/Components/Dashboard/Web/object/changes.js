@@ -3,7 +3,7 @@
 import { explainHistoryError, readChanges } from '../api/history.js';
 import { h, render } from '../core/dom.js';
 import { age, clock } from '../core/format.js';
-import { haveSameIntent, intentOf } from '../model/yaml.js';
+import { essenceOf, haveSameIntent } from '../model/yaml.js';
 import { difference } from '../widgets/code.js';
 import { checkbox, command, emptyState, loadingState } from '../widgets/parts.js';
 
@@ -11,7 +11,7 @@ const verbs = { ADDED: 'created', MODIFIED: 'changed', DELETED: 'deleted' };
 const longestList = 50;
 
 const isOnlyStatus = ({ type, previous, object }) =>
-  type === 'MODIFIED' && previous && object && haveSameIntent(previous, object);
+  type === 'MODIFIED' && previous && object && haveSameIntent(essenceOf(previous), essenceOf(object));
 
 export function showChanges(view, subject) {
   let [answer, error, seenVersion, isReading, showsStatus] = [null, null, null, false, false];
@@ -35,7 +35,7 @@ export function showChanges(view, subject) {
 
   function entry({ revision, time, user, type, object, previous }) {
     const [before, after] = (type === 'DELETED' ? [previous ?? object, null] : [previous, object])
-      .map((version) => version && (showsStatus ? version : intentOf(version)));
+      .map((version) => version && (showsStatus ? version : essenceOf(version)));
     return h('details.card.change', { key: revision, open: type === 'MODIFIED' },
       h('summary', {},
         h('span.chip', { class: verbs[type] }, verbs[type]),
@@ -60,10 +60,12 @@ export function showChanges(view, subject) {
       return render(view.root, h('div.card', {}, state));
     }
     const changes = answer.changes.filter((change) => showsStatus || !change.isOnlyStatus);
-    const canUndo = changes.some(({ type, isOnlyStatus }) => type !== 'ADDED' && !isOnlyStatus);
+    const latest = changes.find(({ isOnlyStatus }) => !isOnlyStatus);
+    const canUndo = latest && latest.type !== 'ADDED' && !subject.controller;
     render(view.root,
       h('div.toolbar', {},
-        canUndo && [h('span.muted', {}, 'To take back the latest change:'), command(subject.undoCommand)],
+        canUndo && [h('span.muted', {}, 'To take back the latest change:'),
+          command(`${subject.undoCommand} --revision ${latest.revision}`)],
         checkbox('Include the status', showsStatus, toggleStatus)),
       changes.slice(0, longestList).map(entry),
       !changes.length && h('div.card', {}, emptyState('No changes', 'As far back as the history reaches.', 'history')),

@@ -2,7 +2,7 @@
 
 import { api, send } from '../api/client.js';
 import { element, h } from '../core/dom.js';
-import { haveSameIntent, intentOf, withoutManagedFields, withResourceVersion } from '../model/yaml.js';
+import { haveSameIntent, withoutManagedFields, withResourceVersion } from '../model/yaml.js';
 import { difference } from '../widgets/code.js';
 import { openDialog } from '../widgets/dialog.js';
 import { button, loadingState, note, toast } from '../widgets/parts.js';
@@ -49,9 +49,19 @@ export function openEditor({ path, title }) {
     show({
       above: note('bad', h('p', {}, `Someone else has changed ${title} since you began, as shown below.`),
         h('p', {}, 'Nothing of yours was applied. Copy what you want to keep, and start again from their version.')),
-      content: difference(intentOf(original.object), intentOf(current)),
+      content: difference(original.object, current),
       buttons: [button('Back to my text', () => edit()), button('Start again', attempt(load), { key: 'again' })],
     });
+  }
+
+  /** Puts the cursor on the line that the server could not parse, and keeps only that part of its message. */
+  function pointAtSyntaxError(error) {
+    const [, number, problem] = /yaml: line (\d+): (.*?)(?: \(\w+[ .]*\))?$/.exec(error.message) ?? [];
+    if (!number) throw error;
+    const lines = area.value.split('\n').slice(0, number);
+    const end = lines.join('\n').length;
+    area.setSelectionRange(end - lines.at(-1).length, end);
+    throw new Error(`This is not valid YAML, at or before the selected line ${number}: ${problem}`);
   }
 
   async function preview() {
@@ -59,7 +69,10 @@ export function openEditor({ path, title }) {
     if (!haveSameIntent(original.object, current)) return showConflict(current);
     // A controller that has only reported a new status is no reason to refuse the edit.
     const text = withResourceVersion(area.value, current.metadata.resourceVersion);
-    const outcome = await put(text, 'All');
+    const outcome = await put(text, 'All').catch(pointAtSyntaxError);
+    // Without a subresource for it, the status is written with the rest.
+    const differsInStatus = (object) => JSON.stringify(object.status) !== JSON.stringify(current.status);
+    if (differsInStatus(original.object) && differsInStatus(outcome)) return showConflict(current);
     show({
       above: h('p.muted', {}, 'The server accepts the edit. This is what it changes:'),
       content: difference(current, outcome),

@@ -42,6 +42,11 @@ export class Subject {
     return `${this.kind.name} ${this.identity.name}`;
   }
 
+  /** The reference to the object whose controller has made this one, if any. */
+  get controller() {
+    return this.object?.metadata.ownerReferences?.find(({ controller }) => controller);
+  }
+
   /** The command that takes back the latest change of the object. */
   get undoCommand() {
     const { namespace, name } = this.identity;
@@ -65,12 +70,14 @@ export class Subject {
 
   async #readRights() {
     const { kind, identity } = this;
-    const [edit, scale, restart, remove] = await Promise.all([
+    const rights = await Promise.all([
       isAllowed('update', kind, identity),
       kind.scales && isAllowed('patch', kind, identity, 'scale'),
       kind.restarts && isAllowed('patch', kind, identity),
       isAllowed('delete', kind, identity),
-    ]);
+    ]).catch(() => null);
+    if (!rights) return setTimeout(() => this.#view.signal.aborted || this.#readRights(), 3000);
+    const [edit, scale, restart, remove] = rights;
     this.may = { edit, scale, restart, delete: remove };
     this.#view.redraw();
   }

@@ -5,7 +5,7 @@ import { Diagnosis } from '../api/why.js';
 import { h, render } from '../core/dom.js';
 import { count } from '../core/format.js';
 import { href } from '../core/route.js';
-import { diagnosedHealth, healthOf, isUnwell, symptomsOf } from '../model/health.js';
+import { diagnosedHealth, healthOf, hidesFaults, isUnwell, symptomsOf } from '../model/health.js';
 import { causeChains, diagnosisGaps } from '../widgets/causes.js';
 import { icon } from '../widgets/icons.js';
 import { ObjectTable } from '../widgets/object-table.js';
@@ -17,11 +17,12 @@ const counted = [
   kinds.persistentvolumeclaims,
 ];
 
-function tile({ kind, items, error, isLoading }, diagnosis) {
+function tile({ kind, items, error, isLoading }, diagnosis, isPast) {
   const healths = items.map((object) => diagnosedHealth(kind, object, diagnosis));
   const unwell = healths.filter(isUnwell);
   const level = unwell.some((health) => health.level === 'bad') ? 'bad' : 'busy';
   let health = { level: 'good', label: 'Healthy' };
+  if (isPast && hidesFaults(kind)) health = { level: 'idle', label: 'Not checked' };
   if (unwell.length) health = { level, label: `${unwell.length.toLocaleString('en')} not ready` };
   if (!items.length) health = { level: 'idle', label: 'None' };
   if (error) health = { level: 'idle', label: error.code === 403 ? 'No access' : 'Unknown' };
@@ -41,6 +42,7 @@ function suspectsIn(lists) {
 
 const suspectList = (suspects) => h('ul.plain', {}, suspects.map(({ kind, object }) => h('li', {},
   objectLink(kind, object.metadata, `${kind.name.toLowerCase()}/${object.metadata.name}`),
+  object.metadata.namespace && h('span.chip', {}, object.metadata.namespace),
   badge(healthOf(kind, object)))));
 
 /** Returns the level and the headline of the page. */
@@ -87,7 +89,7 @@ export function showOverview(view) {
       h('header.verdict', { class: level }, icon(level), h('div', {},
         h('h1', { 'aria-live': 'polite' }, headline),
         h('p.muted', {}, namespace ? `In the namespace ${namespace}` : 'In the whole cluster'))),
-      h('div.tiles', {}, lists.map((list) => tile(list, diagnosis))),
+      h('div.tiles', {}, lists.map((list) => tile(list, diagnosis, Boolean(revision)))),
       charts,
       findings.length > 0 && card(isExplained ? 'What is wrong, and why' : 'Not ready',
         (isExplained ? causeChains : suspectList)(findings.slice(0, limit), namespace),

@@ -83,7 +83,7 @@ export function showShell(root, session) {
     h('a.brand', { href: href([]) }, h('img', { src: 'icon.svg', alt: '', width: 28, height: 28 }),
       h('div', {}, h('strong', {}, 'Martlet'), h('span', { title: session.context }, session.context))),
     navigation(),
-    h('footer', {}, h('span.user', { title: user }, user), iconButton('leave', 'Sign out', signOut)));
+    h('footer', {}, h('span.user', { title: user }, user.replace(/^system:serviceaccount:/, '')), iconButton('leave', 'Sign out', signOut)));
 
   const topBar = () => h('header.top-bar', {},
     iconButton('menu', 'Menu', () => setMenu(true), { id: 'menu', 'aria-expanded': isMenuOpen }),

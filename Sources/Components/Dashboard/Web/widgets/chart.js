@@ -4,10 +4,10 @@ import { clock, duration } from '../core/format.js';
 /** A young cluster has few points, which would be lost on the axis of a whole hour. */
 const spans = [300, 900, 1800, 3600];
 
-/** Returns a round number above the value. Bytes are round in powers of 1024. */
+/** Returns a round number that the value does not exceed. Bytes are round in powers of 1024. */
 function ceiling(value, base) {
   const unit = base ** Math.floor(Math.log(Math.max(1, value)) / Math.log(base));
-  return unit * [2, 4, 6, 10, 20, 40, 60, 100, 200, 400, 600, base, 2 * base].find((step) => step * unit > value * 1.1);
+  return unit * [2, 4, 6, 10, 20, 40, 60, 100, 200, 400, 600, base, 2 * base].find((step) => step * unit >= value);
 }
 
 /** A chart of one quantity over the last hour. The pointer and the arrow keys read off single values. */

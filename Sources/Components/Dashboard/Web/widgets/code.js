@@ -5,7 +5,7 @@ import { diffLines, withContext } from '../model/diff.js';
 import { concealed, withoutBookkeeping, yamlLines } from '../model/yaml.js';
 
 function highlighted(line) {
-  const [, lead, key, rest] = /^([ -]*)([\w./"-]+)(:(?: .*)?)$/s.exec(line) ?? [];
+  const [, lead, key, rest] = /^([ -]*)([\w./"][\w./"-]*)(:(?: .*)?)$/s.exec(line) ?? [];
   return key ? [lead, h('span.key', {}, key), rest] : line || ' ';
 }
 

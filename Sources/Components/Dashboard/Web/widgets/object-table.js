@@ -11,10 +11,16 @@ import { Table } from './table.js';
 const urgency = { bad: 0, busy: 1, good: 2, idle: 3 };
 
 const nameColumn = {
-  title: 'Name', width: 'minmax(190px, 2fr)', essential: true,
+  title: 'Name', essential: true,
   value: ({ object }) => object.metadata.name,
   cell: ({ object: { metadata: { name } }, href }) => h('a.name', { href: href(), tabindex: -1, title: name }, name),
 };
+
+/** Generated names differ only at their end, so the column grows with the longest, up to a limit. */
+function nameWidth(objects) {
+  const length = objects.reduce((longest, { metadata }) => Math.max(longest, metadata.name.length), 0);
+  return `minmax(${Math.min(Math.max(190, 32 + 8 * length), 400)}px, 2fr)`;
+}
 
 const reasonColumn = {
   title: 'Reason', width: 'minmax(160px, 1.2fr)', essential: true,
@@ -69,7 +75,7 @@ export class ObjectTable {
     const own = [...columnsOf(kind, definitions), ...(isEvent ? [] : [ageColumn])].map((column) =>
       ({ ...column, value: ({ object }) => column.value(object), cell: ({ object }) => column.cell(object) }));
     const columns = [
-      isEvent ? reasonColumn : nameColumn,
+      isEvent ? reasonColumn : { ...nameColumn, width: nameWidth(objects) },
       fateOf && fateColumn,
       kind.namespaced && namespaceColumn,
       rows.some(({ health }) => health) && { ...statusColumn, essential: !fateOf },

@@ -51,7 +51,7 @@ export const emptyState = (title, text, symbol = 'empty', ...actions) =>
 
 export function errorState({ code, message }) {
   if (code !== 403) return emptyState(code === 404 ? 'Not found' : 'This could not be read', message, 'bad');
-  const advice = h('p', {}, 'Choose a namespace in which you have rights, or ask an administrator for them.');
+  const advice = h('p', {}, 'Ask an administrator for that right. If you have it in one namespace, choose that.');
   return emptyState('You do not have access', message, 'lock', advice);
 }
 
