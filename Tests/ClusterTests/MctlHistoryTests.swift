@@ -72,7 +72,7 @@ struct MctlHistoryTests {
                 status 0
                 kubernetes-admin mctl-undo deployment/web created
                 """,
-                "off": "error: this cluster keeps no history, because history.retention is 0\nstatus 1",
+                "off": "error: this cluster keeps no history, because history.retention is 0\nstatus 1\nhistory off",
                 "restart": #"kubernetes-admin kubectl-patch data.colour: "red" → "blue""#
                     + "\nhistory reaches back\nlimits are 6h and 128 MiB",
             ]

@@ -15,6 +15,7 @@ struct MctlWhyTests {
                 "wrong causes": "",
                 "healthy": "Nothing is wrong with 2 objects.\n0",
                 "autoscaler": "horizontalpodautoscaler/lost: its condition AbleToScale is False",
+                "former warning": "Nothing is wrong with ingress/late.",
                 "chain": """
                 ingress/chain: a backend does not answer
                   └ service/typo: no pod has the labels of its selector, app=helo (did you mean app=hello?)

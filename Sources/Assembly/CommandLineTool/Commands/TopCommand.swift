@@ -24,7 +24,13 @@ struct TopOptions: ParsableArguments {
     func show(in session: Session, _ table: () async throws -> String) async throws {
         var shown: String?
         while true {
-            let text = try await table()
+            let text: String
+            do {
+                text = try await table()
+            } catch  where shown != nil && !Task.isCancelled {
+                // A watch outlasts a restart of the API server.
+                text = CommandError.describe(error) + "\n"
+            }
             if self.watch, TerminalStyle.output.isLive {
                 let hint = TerminalStyle.output.paint("This table stays up to date. Press Ctrl-C to stop.", .faint)
                 if text != shown { session.terminal.write("\(TerminalStyle.eraseScreen)\(text)\n\(hint)\n") }

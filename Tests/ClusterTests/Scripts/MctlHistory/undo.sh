@@ -96,3 +96,4 @@ changes configmap/app | sed -n 3p; $M status --data-dir $D/data | grep -oE '^his
 echo "== off"; $M stop $F >/dev/null
 echo '{apiVersion: martlet.io/v1, kind: ClusterConfiguration, history: {retention: 0s}}' > $D/off.yaml
 timeout 100 $M up $F --detach --config $D/off.yaml >/dev/null; mctl history configmap/app
+$M status --data-dir $D/data | grep '^history' | tr -s ' '

@@ -88,6 +88,12 @@ causes_agree() {
 echo "== wrong causes"; eventually causes_agree
 echo "== healthy"; mctl why deploy/hello svc/hello; echo $?
 echo "== autoscaler"; is_lost() { mctl why hpa/lost | grep AbleToScale; }; eventually is_lost
+echo "== former warning"
+uid=$(ingress late hello 80 | k create -f - -o 'jsonpath={.metadata.uid}')
+k patch ingress late --subresource status -p '{"status":{"loadBalancer":{"ingress":[{"ip":"192.0.2.1"}]}}}' >/dev/null
+object v1/Event late "type: Warning, message: the Service default/hello does not exist,
+    involvedObject: {kind: Ingress, namespace: default, name: late, uid: $uid}" | k create -f - >/dev/null
+mctl why ingress/late
 echo "== chain"; mctl why ingress/chain; echo $?
 echo "== without rights"; mctl why --as nobody | cut -d , -f 1
 echo "== not mended"

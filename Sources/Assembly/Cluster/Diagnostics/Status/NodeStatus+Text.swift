@@ -73,6 +73,7 @@ extension NodeStatus {
     }
 
     private func text(_ history: History) -> String {
+        guard history.retentionSeconds > 0 else { return "off" }
         let reach = TextColumns.age(max(0, self.time &- history.begin))
         let limits = "\(TextColumns.age(history.retentionSeconds)) and \(history.maxBytes >> 20) MiB"
         return "reaches back \(reach) and takes \(history.bytes >> 20) MiB; its limits are \(limits)"

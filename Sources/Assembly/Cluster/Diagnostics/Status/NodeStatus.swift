@@ -87,7 +87,7 @@ struct NodeStatus: Codable, Sendable {
     var clockSkewSeconds: Int64?
     var store: [Member] = []
     var storeQuotaBytes: Int64?
-    /// Nil if the history is turned off, or the API does not serve.
+    /// Nil if the API does not serve. The retention is zero if the history is turned off.
     var history: History?
     /// The dashboard's URL, if the API server serves it.
     var dashboard: String?

@@ -1,5 +1,6 @@
 internal import APIServer
 internal import Core
+internal import Documents
 internal import Identity
 internal import KubernetesAPI
 internal import KubernetesClient
@@ -104,7 +105,11 @@ package struct StatusSurvey: Sendable {
         async let nodes = try? self.node.askAPI { [options] in try await Self.nodes($0, options: options) }
         async let failure = self.apiFailure()
         async let history = try? self.node.askAPI {
-            try await NodeStatus.History($0.json(APIRequest(path: "/martlet/history")))
+            do {
+                return try await NodeStatus.History($0.json(APIRequest(path: "/martlet/history")))
+            } catch let error as StatusError where error.isNotFound {
+                return NodeStatus.History(.null)
+            }
         }
         (status.store, status.clockSkewSeconds, status.nodes) = await (store, skew, nodes ?? [])
         status.apiFailure = await failure
