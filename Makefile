@@ -46,7 +46,7 @@ release_is_current = [ -x .build/release/martlet ] && [ -e $(RELEASE_STAMP) ] &&
 # Either build can end a cluster.
 BUILT_PROGRAM = $(firstword $(wildcard .build/release/martlet .build/debug/martlet) martlet)
 
-.PHONY: help deps peers test-deps build release release-bench package install docs hot-symbols test-build test test-unit test-long test-release test-vm lint format generate bench bench-store bench-api bench-scheduler bench-scale bench-node bench-cli bench-cluster bench-network bench-scrape soak pause simulate fuzz up stop reset
+.PHONY: help deps peers test-deps build release release-bench package install docs hot-symbols test-build test test-unit test-long test-release test-vm lint format compare-release generate bench bench-store bench-api bench-scheduler bench-scale bench-node bench-cli bench-cluster bench-network bench-scrape soak pause simulate fuzz up stop reset
 
 help: ## Print this list.
 	@sed -n 's/^\([a-z-]*\):.*## /make \1\t/p' $(MAKEFILE_LIST)
@@ -156,6 +156,10 @@ test-release: test-deps test-build release ## Run the cluster tests, or those of
 test-vm: $(if $(DEB),,package) ## Try the package, or the file DEB, on two virtual Debian machines with systemd.
 	$(call install,qemu-system-x86 qemu-utils debootstrap openssh-client e2fsprogs)
 	$(SUDO) env ACCELERATOR=$(ACCELERATOR) Tests/Machines/run.sh $(or $(DEB),.build/package/martlet_*.deb)
+
+compare-release: ## List what the running cluster's API lacks of a Kubernetes release, whose swagger.json is OPENAPI.
+	@[ -n "$(OPENAPI)" ] || { echo "name the release's api/openapi-spec/swagger.json with OPENAPI=FILE" >&2; exit 2; }
+	@Tests/Harness/compare-openapi.py '$(OPENAPI)' <($(BUILT_PROGRAM) mctl get --raw /openapi/v2)
 
 # The tests make it again elsewhere (GENERATED=...) with the plugin that is built (PLUGIN=...) and compare.
 GENERATED ?= Generated

@@ -84,7 +84,8 @@ struct GuideTests {
         let pages = try Self.pages()
         let modules = try FileManager.default.subpathsOfDirectory(atPath: Self.root.appending(path: "Sources").path)
         let paths =
-            ["README.md", ".github/CONTRIBUTING.md", ".github/SECURITY.md"] + pages.map { "\(Self.guide)/\($0).md" }
+            ["README.md"] + ["CONTRIBUTING", "NEW-RELEASE", "SECURITY"].map { ".github/\($0).md" }
+            + pages.map { "\(Self.guide)/\($0).md" }
             + modules.filter { $0.hasSuffix("/README.md") }.map { "Sources/\($0)" }
         for path in paths {
             let folder = Self.root.appending(path: path).deletingLastPathComponent()

@@ -61,6 +61,36 @@ struct HarnessTests {
         #expect(report.status == (run.lastLine == Self.failed ? 1 : 0))
     }
 
+    @Test func theComparisonWithAReleaseNamesWhatIsMissing() throws {
+        let folder = FileManager.default.temporaryDirectory.appending(path: "openapi-\(UUID().uuidString)")
+        try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
+        defer { try? FileManager.default.removeItem(at: folder) }
+        func write(_ name: String, paths: String, fields: String) throws -> String {
+            let text = """
+                {"swagger": "2.0", "paths": {"/apis/apps/v1/pets": {"get": {"responses": {"$ref": "#/definitions/Pet"}}}\
+                \(paths)}, "definitions": {"Pet": {"properties": {\(fields)}}, "Toy": {}}}
+                """
+            try Data(text.utf8).write(to: folder.appending(path: name))
+            return folder.appending(path: name).path
+        }
+        let ours = try write("ours", paths: "", fields: #""age": {"type": "string"}, "old": {}"#)
+        let release = try write(
+            "release",
+            paths: #", "/apis/apps/v1/pets/{name}": {"put": {}}, "/apis/apps/v2beta1/pets": {"get": {}}"#,
+            fields: ##""age": {"type": "integer"}, "toys": {"items": {"$ref": "#/definitions/Toy"}}"##
+        )
+        #expect(try SourceTree.run("Tests/Harness/compare-openapi.py", [ours, ours]) == (0, ""))
+        let expected = """
+            changed field: Pet.age has type "integer", not "string"
+            extra field: Pet.old
+            missing field: Pet.toys []Toy
+            missing operation: apps/v1 PUT pets/{name}
+            unserved version: apps/v2beta1
+
+            """
+        #expect(try SourceTree.run("Tests/Harness/compare-openapi.py", [release, ours]) == (1, expected))
+    }
+
     /// A test that returns when it does not find what it looks for passes without having checked anything.
     @Test func noTestGivesUpSilently() {
         var found: [String] = []
