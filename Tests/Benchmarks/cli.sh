@@ -34,6 +34,7 @@ printf '%-30s %18s %18s\n' '' mctl kubectl
 row "start (version --client)" version --client
 row "get nodes" get nodes
 row "apply of 500 changed objects" apply -f $D/maps.json
+row "the same, server-side" apply --server-side --force-conflicts -f $D/maps.json
 pods='{kind: "Pod", spec: {schedulerName: "nobody", containers: [{name: "c", image: "none:1"}]}}'
 objects 5000 "$pods" | $mctl create -f - >/dev/null
 
