@@ -39,25 +39,25 @@ pods='{kind: "Pod", spec: {schedulerName: "nobody", containers: [{name: "c", ima
 objects 5000 "$pods" | $mctl create -f - >/dev/null
 
 $mctl dashboard --no-browser > $D/dashboard &
-until grep -q code $D/dashboard; do kill -0 $! || exit; sleep 0.1; done
+server=$!
+until grep -q code $D/dashboard; do kill -0 $server || exit; sleep 0.1; done
 mapfile -t access < <(awk '{ print $NF }' $D/dashboard)
 "$(dirname "$0")/dashboard.py" "${access[@]}" > $D/browser || exit
-kill $!
+kill $server
 
 objects 5000 "$pods" | $mctl create -n kube-public -f - >/dev/null
 row "get pods -A of 10,000 pods" get pods -A
 cat $D/browser
 $mctl delete pods --all -A --wait=false >/dev/null
 
-# charts true|false: restarts the cluster, and prints what its API server and its node cost in five idle minutes.
+ticks() { for pid in $(pgrep -x 'martlet-api|martlet-node'); do cat "/proc/$pid/stat"; done | awk '{ sum += $14 + $15 } END { print sum }'; }
+# charts true|false: restarts the cluster, and prints what its API server and its node cost in three idle minutes.
 charts() {
     $M stop $F >/dev/null && $M up --detach $F --kube-apiserver-arg history-usage-charts=$1 > $D/up 2>&1 || exit
+    # The first scrape, within a minute of the start, costs far more than the later ones.
     sleep 70
-    local processes before
-    mapfile -t processes < <(pgrep -x 'martlet-api|martlet-node')
-    nanoseconds() { for pid in "${processes[@]}"; do cat /proc/$pid/task/*/schedstat; done | awk '{ sum += $1 } END { printf "%.0f", sum }'; }
-    before=$(nanoseconds); sleep 300
-    printf '%-30s %6s ms of CPU a minute, API server %s KiB\n' "100 idle pods, charts: $1" $((($(nanoseconds) - before) / 5000000)) \
+    local before; before=$(ticks); sleep 180
+    printf '%-30s %6s ms of CPU a minute, API server %s KiB\n' "100 idle pods, charts: $1" $((($(ticks) - before) * 10 / 3)) \
         "$(awk '/RssAnon/ { print $2 }' "/proc/$(pgrep -x martlet-api)/status")"
 }
 [ -z "${QUICK:-}" ] || exit 0

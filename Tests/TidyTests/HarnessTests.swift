@@ -67,8 +67,9 @@ struct HarnessTests {
         defer { try? FileManager.default.removeItem(at: folder) }
         func write(_ name: String, paths: String, fields: String) throws -> String {
             let text = """
-                {"swagger": "2.0", "paths": {"/apis/apps/v1/pets": {"get": {"responses": {"$ref": "#/definitions/Pet"}}}\
-                \(paths)}, "definitions": {"Pet": {"properties": {\(fields)}}, "Toy": {}}}
+                {"swagger": "2.0",
+                "paths": {"/apis/apps/v1/pets": {"get": {"responses": {"$ref": "#/definitions/Pet"}}}\(paths)},
+                "definitions": {"Pet": {"properties": {\(fields)}}, "Toy": {}}}
                 """
             try Data(text.utf8).write(to: folder.appending(path: name))
             return folder.appending(path: name).path
