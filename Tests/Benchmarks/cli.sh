@@ -54,7 +54,7 @@ ticks() { for pid in $(pgrep -x 'martlet-api|martlet-node'); do cat "/proc/$pid/
 # charts true|false: restarts the cluster, and prints what its API server and its node cost in three idle minutes.
 charts() {
     $M stop $F >/dev/null && $M up --detach $F --kube-apiserver-arg history-usage-charts=$1 > $D/up 2>&1 || exit
-    # The first scrape, within a minute of the start, costs far more than the later ones.
+    # The first scrape, within a minute of the start, also looks up the process of each container.
     sleep 70
     local before; before=$(ticks); sleep 180
     printf '%-30s %6s ms of CPU a minute, API server %s KiB\n' "100 idle pods, charts: $1" $((($(ticks) - before) * 10 / 3)) \
