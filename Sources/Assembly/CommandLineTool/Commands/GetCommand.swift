@@ -106,7 +106,7 @@ struct GetCommand: SessionCommand {
     }
 
     private func fetch(_ query: ObjectSelection.Query, asTable: Bool, _ session: Session) async throws -> Answer {
-        var (request, answer) = (query.request, Answer(resource: query.resource))
+        var (request, answer, token) = (query.request, Answer(resource: query.resource), "")
         guard self.subresource == nil || request.name != nil else {
             throw CommandError("subresource cannot be used when bulk resources are specified")
         }
@@ -114,31 +114,19 @@ struct GetCommand: SessionCommand {
         if asTable { request.accept = ObjectTable.accepted }
         if asTable, self.sortBy != nil { request.query.append(("includeObject", "Object")) }
         if request.verb == .list, self.chunkSize > 0 { request.query.append(("limit", String(self.chunkSize))) }
-        let (first, client) = (request, session.client)
-        var current: JSONValue? = try await client.json(first)
-        while let page = current {
-            // The server prepares the next page meanwhile.
-            async let next = Self.page(after: page, of: first, client)
-            answer.version = page.text("metadata.resourceVersion")
+        repeat {
+            var next = request
+            if !token.isEmpty { next.query.append(("continue", token)) }
+            let page = try await session.client.json(next)
+            (token, answer.version) = (page.text("metadata.continue"), page.text("metadata.resourceVersion"))
             if asTable {
                 let table = ObjectTable(page, now: SystemWallClock().now(), keepsObjects: self.sortBy != nil)
                 if answer.table == nil { answer.table = table } else { answer.table?.rows += table.rows }
             } else {
                 answer.objects += query.resource.objects(in: page)
             }
-            current = try await next
-        }
+        } while !token.isEmpty
         return answer
-    }
-
-    /// Returns nil after the last page.
-    private static func page(after page: JSONValue, of request: APIRequest, _ client: KubernetesClient) async throws
-        -> JSONValue?
-    {
-        guard let token = page.text("metadata.continue").nonEmpty else { return nil }
-        var next = request
-        next.query.append(("continue", token))
-        return try await client.json(next)
     }
 
     /// Adds the resource and selectors to the message of a list request's BadRequest error.
