@@ -77,7 +77,7 @@ final class EncryptionAtRest: Sendable {
 
     /// Reloads the file and rewrites stale values until the task is cancelled.
     /// - Parameter history: the history to end, so that no version under a former key, or none, outlives it by hours.
-    func run(_ store: any KeyValueStore, history: StoreHistory? = nil) async {
+    func run(_ store: any KeyValueStore, history: StoreHistory) async {
         await withDiscardingTaskGroup { group in
             group.addTask { await self.file.watch(logger: self.logger) { try await self.use($0) } }
             group.addTask { await self.probe() }
@@ -132,13 +132,13 @@ final class EncryptionAtRest: Sendable {
         for plugin in ending { await plugin.shutdown() }
     }
 
-    private func rewrite(_ store: any KeyValueStore, history: StoreHistory?) async {
+    private func rewrite(_ store: any KeyValueStore, history: StoreHistory) async {
         for await _ in self.changes {
             do {
                 let keys = self.rules.writingKeys
                 let count = try await self.rewriteStale(store)
                 if count > 0 { self.logger.info("re-encrypted stored values", metadata: ["count": "\(count)"]) }
-                try await history?.beginAnew(under: keys, evenIfSame: count > 0)
+                try await history.beginAnew(under: keys, evenIfSame: count > 0)
                 self.logger.succeeded(to: "re-encrypt stored values")
             } catch {
                 self.logger.failed(to: "re-encrypt stored values", cause: error, level: .error, patience: .zero)
