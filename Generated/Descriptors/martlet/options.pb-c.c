@@ -142,7 +142,7 @@ void   martlet__file_rules__free_unpacked
   assert(message->base.descriptor == &martlet__file_rules__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
-static const ProtobufCFieldDescriptor martlet__field_rules__field_descriptors[16] =
+static const ProtobufCFieldDescriptor martlet__field_rules__field_descriptors[17] =
 {
   {
     "json",
@@ -336,6 +336,18 @@ static const ProtobufCFieldDescriptor martlet__field_rules__field_descriptors[16
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "omit_zero",
+    17,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(Martlet__FieldRules, has_omit_zero),
+    offsetof(Martlet__FieldRules, omit_zero),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned martlet__field_rules__field_indices_by_name[] = {
   10,   /* field[10] = enum_closed */
@@ -347,6 +359,7 @@ static const unsigned martlet__field_rules__field_indices_by_name[] = {
   7,   /* field[7] = list_type */
   11,   /* field[11] = map_type */
   1,   /* field[1] = omit_empty */
+  16,   /* field[16] = omit_zero */
   15,   /* field[15] = order */
   6,   /* field[6] = patch_merge_key */
   5,   /* field[5] = patch_strategy */
@@ -358,7 +371,7 @@ static const unsigned martlet__field_rules__field_indices_by_name[] = {
 static const ProtobufCIntRange martlet__field_rules__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 16 }
+  { 0, 17 }
 };
 const ProtobufCMessageDescriptor martlet__field_rules__descriptor =
 {
@@ -368,7 +381,7 @@ const ProtobufCMessageDescriptor martlet__field_rules__descriptor =
   "Martlet__FieldRules",
   "martlet",
   sizeof(Martlet__FieldRules),
-  16,
+  17,
   martlet__field_rules__field_descriptors,
   martlet__field_rules__field_indices_by_name,
   1,  martlet__field_rules__number_ranges,

@@ -81,10 +81,15 @@ struct  Martlet__FieldRules
    */
   protobuf_c_boolean has_order;
   uint32_t order;
+  /*
+   * Left out of JSON when it has the zero value, even if it is a struct in Go.
+   */
+  protobuf_c_boolean has_omit_zero;
+  protobuf_c_boolean omit_zero;
 };
 #define MARTLET__FIELD_RULES__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&martlet__field_rules__descriptor) \
-    , NULL, 0, 0, 0, 0, 0, 0, 0, 0, 0,NULL, NULL, NULL, 0,NULL, 0,NULL, 0, 0, NULL, NULL, NULL, NULL, 0, 0 }
+    , NULL, 0, 0, 0, 0, 0, 0, 0, 0, 0,NULL, NULL, NULL, 0,NULL, 0,NULL, 0, 0, NULL, NULL, NULL, NULL, 0, 0, 0, 0 }
 
 
 struct  Martlet__MessageRules

@@ -12,6 +12,7 @@ enum {
     MARTLET_ENUM_CLOSED = 16,
     MARTLET_MAP = 32,
     MARTLET_REPEATED = 64,
+    MARTLET_OMIT_ZERO = 128,
 };
 
 // One field; the lists are joined with '|'. In a message's table the fields stand in the order of their

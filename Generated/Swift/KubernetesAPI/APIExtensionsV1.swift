@@ -30,6 +30,7 @@ extension APIExtensionsV1 {
         @inlinable package static var nonStructuralSchema: Self { Self(rawValue: "NonStructuralSchema") }
         @inlinable package static var terminating: Self { Self(rawValue: "Terminating") }
         @inlinable package static var kubernetesAPIApprovalPolicyConformant: Self { Self(rawValue: "KubernetesAPIApprovalPolicyConformant") }
+        @inlinable package static var storageMigrating: Self { Self(rawValue: "StorageMigrating") }
     }
 
     /// The values of `ValidationRule.reason`.
@@ -44,7 +45,7 @@ extension APIExtensionsV1 {
 
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.ConversionRequest
     package struct ConversionRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 626) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 653) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var uid: String {
@@ -63,7 +64,7 @@ extension APIExtensionsV1 {
 
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.ConversionResponse
     package struct ConversionResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 627) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 654) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var uid: String {
@@ -82,7 +83,7 @@ extension APIExtensionsV1 {
 
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.ConversionReview
     package struct ConversionReview: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 628) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 655) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var request: APIExtensionsV1.ConversionRequest? {
@@ -99,7 +100,7 @@ extension APIExtensionsV1 {
     ///
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.CustomResourceColumnDefinition
     package struct CustomResourceColumnDefinition: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 629) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 656) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The column's heading.
@@ -138,7 +139,7 @@ extension APIExtensionsV1 {
     ///
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.CustomResourceConversion
     package struct CustomResourceConversion: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 630) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 657) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// None, the default, changes apiVersion only; Webhook calls a server.
@@ -157,7 +158,7 @@ extension APIExtensionsV1 {
     ///
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinition
     package struct CustomResourceDefinition: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 631) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 658) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -181,7 +182,7 @@ extension APIExtensionsV1 {
     ///
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitionCondition
     package struct CustomResourceDefinitionCondition: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 632) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 659) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// What the condition is about. There is at most one condition of each type.
@@ -209,13 +210,18 @@ extension APIExtensionsV1 {
             get { self.underlying[5] }
             set { self.underlying[5] = newValue }
         }
+        /// The generation of the CRD that this condition describes.
+        package var observedGeneration: Int64 {
+            get { self.underlying[6] }
+            set { self.underlying[6] = newValue }
+        }
     }
 
     /// A list of CustomResourceDefinition objects.
     ///
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitionList
     package struct CustomResourceDefinitionList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 633) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 660) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -234,7 +240,7 @@ extension APIExtensionsV1 {
     ///
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitionNames
     package struct CustomResourceDefinitionNames: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 634) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 661) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The plural name, in small letters, as in paths.
@@ -273,7 +279,7 @@ extension APIExtensionsV1 {
     ///
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitionSpec
     package struct CustomResourceDefinitionSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 635) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 662) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The kind's group. The definition's name is PLURAL.GROUP.
@@ -312,7 +318,7 @@ extension APIExtensionsV1 {
     ///
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitionStatus
     package struct CustomResourceDefinitionStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 636) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 663) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The latest observations of the object's state, one of each type.
@@ -330,13 +336,18 @@ extension APIExtensionsV1 {
             get { self.underlying[list: 3] }
             set { self.underlying[list: 3] = newValue }
         }
+        /// The generation of the CRD that this status describes.
+        package var observedGeneration: Int64 {
+            get { self.underlying[4] }
+            set { self.underlying[4] = newValue }
+        }
     }
 
     /// A version of a kind.
     ///
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitionVersion
     package struct CustomResourceDefinitionVersion: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 637) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 664) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version's name, such as v1 or v1beta1.
@@ -390,7 +401,7 @@ extension APIExtensionsV1 {
     ///
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.CustomResourceSubresourceScale
     package struct CustomResourceSubresourceScale: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 638) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 665) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Where the number wanted is, under .spec.
@@ -414,7 +425,7 @@ extension APIExtensionsV1 {
     ///
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.CustomResourceSubresourceStatus
     package struct CustomResourceSubresourceStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 639) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 666) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }
@@ -423,7 +434,7 @@ extension APIExtensionsV1 {
     ///
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.CustomResourceSubresources
     package struct CustomResourceSubresources: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 640) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 667) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Parts the writing of status from that of the rest.
@@ -442,7 +453,7 @@ extension APIExtensionsV1 {
     ///
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.CustomResourceValidation
     package struct CustomResourceValidation: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 641) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 668) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The schema that objects must meet. Fields that it does not name are dropped.
@@ -456,7 +467,7 @@ extension APIExtensionsV1 {
     ///
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.ExternalDocumentation
     package struct ExternalDocumentation: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 642) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 669) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// What it is.
@@ -475,7 +486,7 @@ extension APIExtensionsV1 {
     ///
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.JSON
     package struct JSON: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 643) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 670) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var raw: [UInt8] {
@@ -488,7 +499,7 @@ extension APIExtensionsV1 {
     ///
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.JSONSchemaProps
     package struct JSONSchemaProps: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 644) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 671) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Not allowed.
@@ -717,7 +728,7 @@ extension APIExtensionsV1 {
     ///
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.JSONSchemaPropsOrArray
     package struct JSONSchemaPropsOrArray: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 645) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 672) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var schema: APIExtensionsV1.JSONSchemaProps? {
@@ -734,7 +745,7 @@ extension APIExtensionsV1 {
     ///
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.JSONSchemaPropsOrBool
     package struct JSONSchemaPropsOrBool: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 646) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 673) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var allows: Bool {
@@ -751,7 +762,7 @@ extension APIExtensionsV1 {
     ///
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.JSONSchemaPropsOrStringArray
     package struct JSONSchemaPropsOrStringArray: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 647) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 674) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var schema: APIExtensionsV1.JSONSchemaProps? {
@@ -768,7 +779,7 @@ extension APIExtensionsV1 {
     ///
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.SelectableField
     package struct SelectableField: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 648) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 675) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Where in the object the field is, such as .spec.color.
@@ -782,7 +793,7 @@ extension APIExtensionsV1 {
     ///
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.ServiceReference
     package struct ServiceReference: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 649) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 676) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The Service's namespace.
@@ -811,7 +822,7 @@ extension APIExtensionsV1 {
     ///
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.ValidationRule
     package struct ValidationRule: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 650) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 677) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The expression of CEL. self is the value, oldSelf the one before the change.
@@ -851,7 +862,7 @@ extension APIExtensionsV1 {
     ///
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.WebhookClientConfig
     package struct WebhookClientConfig: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 651) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 678) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The Service to call. Not along with url.
@@ -875,7 +886,7 @@ extension APIExtensionsV1 {
     ///
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.WebhookConversion
     package struct WebhookConversion: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 652) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 679) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// How to call it.

@@ -13,13 +13,21 @@ extension AdmissionRegistrationV1 {
         @inlinable package static var equivalent: Self { Self(rawValue: "Equivalent") }
     }
 
-    /// The values of `MutatingWebhook.failurePolicy`, `ValidatingAdmissionPolicySpec.failurePolicy`,
-    /// `ValidatingWebhook.failurePolicy`.
+    /// The values of `MutatingAdmissionPolicySpec.failurePolicy`, `MutatingWebhook.failurePolicy`,
+    /// `ValidatingAdmissionPolicySpec.failurePolicy`, `ValidatingWebhook.failurePolicy`.
     @usableFromInline package struct FailurePolicy: OpenEnum {
         @usableFromInline package let rawValue: String
         @inlinable package init(rawValue: String) { self.rawValue = rawValue }
         @inlinable package static var ignore: Self { Self(rawValue: "Ignore") }
         @inlinable package static var fail: Self { Self(rawValue: "Fail") }
+    }
+
+    /// The values of `MutatingAdmissionPolicySpec.reinvocationPolicy`, `MutatingWebhook.reinvocationPolicy`.
+    @usableFromInline package struct ReinvocationPolicy: OpenEnum {
+        @usableFromInline package let rawValue: String
+        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
+        @inlinable package static var never: Self { Self(rawValue: "Never") }
+        @inlinable package static var ifNeeded: Self { Self(rawValue: "IfNeeded") }
     }
 
     /// The values of `MutatingWebhook.sideEffects`, `ValidatingWebhook.sideEffects`.
@@ -32,12 +40,12 @@ extension AdmissionRegistrationV1 {
         @inlinable package static var noneOnDryRun: Self { Self(rawValue: "NoneOnDryRun") }
     }
 
-    /// The values of `MutatingWebhook.reinvocationPolicy`.
-    @usableFromInline package struct ReinvocationPolicy: OpenEnum {
+    /// The values of `Mutation.patchType`.
+    @usableFromInline package struct PatchType: OpenEnum {
         @usableFromInline package let rawValue: String
         @inlinable package init(rawValue: String) { self.rawValue = rawValue }
-        @inlinable package static var never: Self { Self(rawValue: "Never") }
-        @inlinable package static var ifNeeded: Self { Self(rawValue: "IfNeeded") }
+        @inlinable package static var applyConfiguration: Self { Self(rawValue: "ApplyConfiguration") }
+        @inlinable package static var jsonPatch: Self { Self(rawValue: "JSONPatch") }
     }
 
     /// The values of `ParamRef.parameterNotFoundAction`.
@@ -77,11 +85,26 @@ extension AdmissionRegistrationV1 {
         @inlinable package static var audit: Self { Self(rawValue: "Audit") }
     }
 
+    /// A mutation that is merged into the object, as server-side apply merges.
+    ///
+    /// k8s.io.api.admissionregistration.v1.ApplyConfiguration
+    package struct ApplyConfiguration: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 612) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        /// A CEL expression that builds the fields to merge, such as `Object{spec: Object.spec{replicas: 3}}`. It may
+        /// not change atomic lists, maps or structs.
+        package var expression: String {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+    }
+
     /// An annotation for the audit log.
     ///
     /// k8s.io.api.admissionregistration.v1.AuditAnnotation
     package struct AuditAnnotation: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 594) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 613) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The annotation's key.
@@ -100,7 +123,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.ExpressionWarning
     package struct ExpressionWarning: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 595) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 614) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Where the expression stands.
@@ -115,11 +138,26 @@ extension AdmissionRegistrationV1 {
         }
     }
 
+    /// A mutation in the form of a JSON patch (RFC 6902).
+    ///
+    /// k8s.io.api.admissionregistration.v1.JSONPatch
+    package struct JSONPatch: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 615) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        /// A CEL expression that gives a list of operations, such as `[JSONPatch{op: "add", path: "/spec/replicas",
+        /// value: 3}]`.
+        package var expression: String {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+    }
+
     /// An expression that must be true of a request.
     ///
     /// k8s.io.api.admissionregistration.v1.MatchCondition
     package struct MatchCondition: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 596) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 616) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// A name for it, unique in the list.
@@ -138,7 +176,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.MatchResources
     package struct MatchResources: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 597) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 617) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The namespaces, by their labels. All when empty.
@@ -168,11 +206,156 @@ extension AdmissionRegistrationV1 {
         }
     }
 
+    /// CEL expressions that change objects during admission. A policy acts only through its bindings.
+    ///
+    /// k8s.io.api.admissionregistration.v1.MutatingAdmissionPolicy
+    package struct MutatingAdmissionPolicy: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 618) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        /// The object's name, namespace, labels, annotations and what the server keeps about it.
+        package var metadata: MetaV1.ObjectMeta {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+        /// The requests that the policy matches, and its changes.
+        package var spec: AdmissionRegistrationV1.MutatingAdmissionPolicySpec {
+            get { self.underlying[2] }
+            set { self.underlying[2] = newValue }
+        }
+    }
+
+    /// Puts a MutatingAdmissionPolicy into force, and gives it parameters.
+    ///
+    /// k8s.io.api.admissionregistration.v1.MutatingAdmissionPolicyBinding
+    package struct MutatingAdmissionPolicyBinding: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 619) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        /// The object's name, namespace, labels, annotations and what the server keeps about it.
+        package var metadata: MetaV1.ObjectMeta {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+        /// The policy, its parameters, and the requests that it is limited to.
+        package var spec: AdmissionRegistrationV1.MutatingAdmissionPolicyBindingSpec {
+            get { self.underlying[2] }
+            set { self.underlying[2] = newValue }
+        }
+    }
+
+    /// A list of MutatingAdmissionPolicyBinding objects.
+    ///
+    /// k8s.io.api.admissionregistration.v1.MutatingAdmissionPolicyBindingList
+    package struct MutatingAdmissionPolicyBindingList: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 620) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        /// The version of the list, and where a further page of it begins.
+        package var metadata: MetaV1.ListMeta {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+        /// The objects of the list.
+        package var items: [AdmissionRegistrationV1.MutatingAdmissionPolicyBinding] {
+            get { self.underlying[list: 2] }
+            set { self.underlying[list: 2] = newValue }
+        }
+    }
+
+    /// The settings of a MutatingAdmissionPolicyBinding.
+    ///
+    /// k8s.io.api.admissionregistration.v1.MutatingAdmissionPolicyBindingSpec
+    package struct MutatingAdmissionPolicyBindingSpec: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 621) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        /// The name of the policy. The binding does nothing while that policy is missing.
+        package var policyName: String {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+        /// The objects that the policy sees as `params`. It is evaluated once for each.
+        package var paramRef: AdmissionRegistrationV1.ParamRef? {
+            get { self.underlying[optional: 2] }
+            set { self.underlying[optional: 2] = newValue }
+        }
+        /// Narrows the requests that the policy matches. They are not narrowed when this is not set.
+        package var matchResources: AdmissionRegistrationV1.MatchResources? {
+            get { self.underlying[optional: 3] }
+            set { self.underlying[optional: 3] = newValue }
+        }
+    }
+
+    /// A list of MutatingAdmissionPolicy objects.
+    ///
+    /// k8s.io.api.admissionregistration.v1.MutatingAdmissionPolicyList
+    package struct MutatingAdmissionPolicyList: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 622) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        /// The version of the list, and where a further page of it begins.
+        package var metadata: MetaV1.ListMeta {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+        /// The objects of the list.
+        package var items: [AdmissionRegistrationV1.MutatingAdmissionPolicy] {
+            get { self.underlying[list: 2] }
+            set { self.underlying[list: 2] = newValue }
+        }
+    }
+
+    /// The settings of a MutatingAdmissionPolicy.
+    ///
+    /// k8s.io.api.admissionregistration.v1.MutatingAdmissionPolicySpec
+    package struct MutatingAdmissionPolicySpec: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 623) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        /// The kind of the objects that bindings pass as `params`.
+        package var paramKind: AdmissionRegistrationV1.ParamKind? {
+            get { self.underlying[optional: 1] }
+            set { self.underlying[optional: 1] = newValue }
+        }
+        /// The resources and operations that the policy applies to. Deletions cannot be mutated.
+        package var matchConstraints: AdmissionRegistrationV1.MatchResources? {
+            get { self.underlying[optional: 2] }
+            set { self.underlying[optional: 2] = newValue }
+        }
+        /// Named expressions, which mutations and later variables read as `variables.NAME`.
+        package var variables: [AdmissionRegistrationV1.Variable] {
+            get { self.underlying[list: 3] }
+            set { self.underlying[list: 3] = newValue }
+        }
+        /// The changes, which are made in this order. There must be at least one.
+        package var mutations: [AdmissionRegistrationV1.Mutation] {
+            get { self.underlying[list: 4] }
+            set { self.underlying[list: 4] = newValue }
+        }
+        /// Whether an error in the policy refuses the request (Fail, the default) or is passed over (Ignore).
+        package var failurePolicy: AdmissionRegistrationV1.FailurePolicy? {
+            get { self.underlying[optional: 5].map(AdmissionRegistrationV1.FailurePolicy.init(rawValue:)) }
+            set { self.underlying[optional: 5] = newValue?.rawValue }
+        }
+        /// Up to 64 CEL conditions, all of which a request must meet.
+        package var matchConditions: [AdmissionRegistrationV1.MatchCondition] {
+            get { self.underlying[list: 6] }
+            set { self.underlying[list: 6] = newValue }
+        }
+        /// With IfNeeded, the policy runs once more if a later admission step has changed the object. With Never, it
+        /// runs once.
+        package var reinvocationPolicy: AdmissionRegistrationV1.ReinvocationPolicy {
+            get { AdmissionRegistrationV1.ReinvocationPolicy(rawValue: self.underlying[7]) }
+            set { self.underlying[7] = newValue.rawValue }
+        }
+    }
+
     /// A server that is asked about requests.
     ///
     /// k8s.io.api.admissionregistration.v1.MutatingWebhook
     package struct MutatingWebhook: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 598) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 624) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// A full DNS name for it, unique in the list.
@@ -241,7 +424,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.MutatingWebhookConfiguration
     package struct MutatingWebhookConfiguration: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 599) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 625) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -260,7 +443,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.MutatingWebhookConfigurationList
     package struct MutatingWebhookConfigurationList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 600) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 626) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -275,11 +458,35 @@ extension AdmissionRegistrationV1 {
         }
     }
 
+    /// One change that a policy makes.
+    ///
+    /// k8s.io.api.admissionregistration.v1.Mutation
+    package struct Mutation: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 627) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        /// The form of the change, which says which of the other fields is set.
+        package var patchType: AdmissionRegistrationV1.PatchType {
+            get { AdmissionRegistrationV1.PatchType(rawValue: self.underlying[2]) }
+            set { self.underlying[2] = newValue.rawValue }
+        }
+        /// Fields to merge into the object.
+        package var applyConfiguration: AdmissionRegistrationV1.ApplyConfiguration? {
+            get { self.underlying[optional: 3] }
+            set { self.underlying[optional: 3] = newValue }
+        }
+        /// A JSON patch for the object.
+        package var jsonPatch: AdmissionRegistrationV1.JSONPatch? {
+            get { self.underlying[optional: 4] }
+            set { self.underlying[optional: 4] = newValue }
+        }
+    }
+
     /// Requests by operation, resource and name.
     ///
     /// k8s.io.api.admissionregistration.v1.NamedRuleWithOperations
     package struct NamedRuleWithOperations: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 601) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 628) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The names of the objects. All when empty.
@@ -298,7 +505,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.ParamKind
     package struct ParamKind: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 602) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 629) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The kind's group and version.
@@ -317,7 +524,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.ParamRef
     package struct ParamRef: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 603) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 630) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name. Not along with selector.
@@ -346,7 +553,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.Rule
     package struct Rule: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 604) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 631) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The groups. * means all.
@@ -375,7 +582,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.RuleWithOperations
     package struct RuleWithOperations: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 605) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 632) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// CREATE, UPDATE, DELETE or CONNECT. * means all.
@@ -394,7 +601,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.ServiceReference
     package struct ServiceReference: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 606) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 633) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The Service's namespace.
@@ -423,7 +630,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.TypeChecking
     package struct TypeChecking: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 607) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 634) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The doubts.
@@ -437,7 +644,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.ValidatingAdmissionPolicy
     package struct ValidatingAdmissionPolicy: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 608) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 635) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -461,7 +668,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.ValidatingAdmissionPolicyBinding
     package struct ValidatingAdmissionPolicyBinding: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 609) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 636) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -480,7 +687,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.ValidatingAdmissionPolicyBindingList
     package struct ValidatingAdmissionPolicyBindingList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 610) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 637) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -499,7 +706,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.ValidatingAdmissionPolicyBindingSpec
     package struct ValidatingAdmissionPolicyBindingSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 611) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 638) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The policy.
@@ -529,7 +736,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.ValidatingAdmissionPolicyList
     package struct ValidatingAdmissionPolicyList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 612) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 639) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -548,7 +755,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.ValidatingAdmissionPolicySpec
     package struct ValidatingAdmissionPolicySpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 613) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 640) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The kind of the parameters. There are none when not set.
@@ -592,7 +799,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.ValidatingAdmissionPolicyStatus
     package struct ValidatingAdmissionPolicyStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 614) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 641) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The latest metadata.generation that the controller has acted on.
@@ -616,7 +823,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.ValidatingWebhook
     package struct ValidatingWebhook: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 615) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 642) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// A full DNS name for it, unique in the list.
@@ -680,7 +887,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.ValidatingWebhookConfiguration
     package struct ValidatingWebhookConfiguration: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 616) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 643) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -699,7 +906,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.ValidatingWebhookConfigurationList
     package struct ValidatingWebhookConfigurationList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 617) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 644) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -718,7 +925,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.Validation
     package struct Validation: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 618) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 645) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The expression of CEL. It may use object, oldObject, request, params, variables and authorizer.
@@ -747,7 +954,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.Variable
     package struct Variable: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 619) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 646) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The name. Other expressions use it as variables.NAME.
@@ -766,7 +973,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.WebhookClientConfig
     package struct WebhookClientConfig: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 620) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 647) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The Service to call. Not along with url.

@@ -25,9 +25,23 @@ extension AuditV1 {
         @inlinable package static var panic: Self { Self(rawValue: "Panic") }
     }
 
+    /// Details of how a request got its identity.
+    ///
+    /// k8s.io.apiserver.pkg.apis.audit.v1.AuthenticationMetadata
+    package struct AuthenticationMetadata: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 960) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        /// The verb that permitted a constrained impersonation.
+        package var impersonationConstraint: String {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+    }
+
     /// k8s.io.apiserver.pkg.apis.audit.v1.Event
     package struct Event: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 922) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 961) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var level: AuditV1.Level {
@@ -94,13 +108,18 @@ extension AuditV1 {
             get { self.underlying[16] }
             set { self.underlying[16] = newValue }
         }
+        /// Details of how the request got its identity.
+        package var authenticationMetadata: AuditV1.AuthenticationMetadata? {
+            get { self.underlying[optional: 17] }
+            set { self.underlying[optional: 17] = newValue }
+        }
     }
 
     /// A list of Event objects.
     ///
     /// k8s.io.apiserver.pkg.apis.audit.v1.EventList
     package struct EventList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 923) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 962) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -117,7 +136,7 @@ extension AuditV1 {
 
     /// k8s.io.apiserver.pkg.apis.audit.v1.GroupResources
     package struct GroupResources: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 924) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 963) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var group: String {
@@ -136,7 +155,7 @@ extension AuditV1 {
 
     /// k8s.io.apiserver.pkg.apis.audit.v1.ObjectReference
     package struct ObjectReference: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 925) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 964) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var resource: String {
@@ -175,7 +194,7 @@ extension AuditV1 {
 
     /// k8s.io.apiserver.pkg.apis.audit.v1.Policy
     package struct Policy: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 926) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 965) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -201,7 +220,7 @@ extension AuditV1 {
     ///
     /// k8s.io.apiserver.pkg.apis.audit.v1.PolicyList
     package struct PolicyList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 927) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 966) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -218,7 +237,7 @@ extension AuditV1 {
 
     /// k8s.io.apiserver.pkg.apis.audit.v1.PolicyRule
     package struct PolicyRule: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 928) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 967) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var level: AuditV1.Level {

@@ -7,7 +7,7 @@ package enum AutoscalingV1 {}
 extension AutoscalingV1 {
     /// k8s.io.api.autoscaling.v1.ContainerResourceMetricSource
     package struct ContainerResourceMetricSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 945) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 984) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: CoreV1.ResourceName {
@@ -30,7 +30,7 @@ extension AutoscalingV1 {
 
     /// k8s.io.api.autoscaling.v1.ContainerResourceMetricStatus
     package struct ContainerResourceMetricStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 946) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 985) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: CoreV1.ResourceName {
@@ -55,7 +55,7 @@ extension AutoscalingV1 {
     ///
     /// k8s.io.api.autoscaling.v1.CrossVersionObjectReference
     package struct CrossVersionObjectReference: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 947) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 986) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's kind.
@@ -77,7 +77,7 @@ extension AutoscalingV1 {
 
     /// k8s.io.api.autoscaling.v1.ExternalMetricSource
     package struct ExternalMetricSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 948) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 987) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metricName: String {
@@ -100,7 +100,7 @@ extension AutoscalingV1 {
 
     /// k8s.io.api.autoscaling.v1.ExternalMetricStatus
     package struct ExternalMetricStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 949) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 988) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metricName: String {
@@ -125,7 +125,7 @@ extension AutoscalingV1 {
     ///
     /// k8s.io.api.autoscaling.v1.HorizontalPodAutoscaler
     package struct HorizontalPodAutoscaler: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 950) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 989) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -149,7 +149,7 @@ extension AutoscalingV1 {
     ///
     /// k8s.io.api.autoscaling.v1.HorizontalPodAutoscalerCondition
     package struct HorizontalPodAutoscalerCondition: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 951) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 990) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// What the condition is about. There is at most one condition of each type.
@@ -183,7 +183,7 @@ extension AutoscalingV1 {
     ///
     /// k8s.io.api.autoscaling.v1.HorizontalPodAutoscalerList
     package struct HorizontalPodAutoscalerList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 952) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 991) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -202,7 +202,7 @@ extension AutoscalingV1 {
     ///
     /// k8s.io.api.autoscaling.v1.HorizontalPodAutoscalerSpec
     package struct HorizontalPodAutoscalerSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 953) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 992) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The workload, such as a Deployment.
@@ -231,7 +231,7 @@ extension AutoscalingV1 {
     ///
     /// k8s.io.api.autoscaling.v1.HorizontalPodAutoscalerStatus
     package struct HorizontalPodAutoscalerStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 954) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 993) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The latest metadata.generation that the controller has acted on.
@@ -263,7 +263,7 @@ extension AutoscalingV1 {
 
     /// k8s.io.api.autoscaling.v1.MetricSpec
     package struct MetricSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 955) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 994) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var type: AutoscalingV2.MetricSourceType {
@@ -294,7 +294,7 @@ extension AutoscalingV1 {
 
     /// k8s.io.api.autoscaling.v1.MetricStatus
     package struct MetricStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 956) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 995) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var type: AutoscalingV2.MetricSourceType {
@@ -325,7 +325,7 @@ extension AutoscalingV1 {
 
     /// k8s.io.api.autoscaling.v1.ObjectMetricSource
     package struct ObjectMetricSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 957) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 996) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var target: AutoscalingV1.CrossVersionObjectReference {
@@ -352,7 +352,7 @@ extension AutoscalingV1 {
 
     /// k8s.io.api.autoscaling.v1.ObjectMetricStatus
     package struct ObjectMetricStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 958) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 997) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var target: AutoscalingV1.CrossVersionObjectReference {
@@ -379,7 +379,7 @@ extension AutoscalingV1 {
 
     /// k8s.io.api.autoscaling.v1.PodsMetricSource
     package struct PodsMetricSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 959) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 998) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metricName: String {
@@ -398,7 +398,7 @@ extension AutoscalingV1 {
 
     /// k8s.io.api.autoscaling.v1.PodsMetricStatus
     package struct PodsMetricStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 960) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 999) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metricName: String {
@@ -417,7 +417,7 @@ extension AutoscalingV1 {
 
     /// k8s.io.api.autoscaling.v1.ResourceMetricSource
     package struct ResourceMetricSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 961) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1000) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: CoreV1.ResourceName {
@@ -436,7 +436,7 @@ extension AutoscalingV1 {
 
     /// k8s.io.api.autoscaling.v1.ResourceMetricStatus
     package struct ResourceMetricStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 962) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1001) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: CoreV1.ResourceName {
@@ -457,7 +457,7 @@ extension AutoscalingV1 {
     ///
     /// k8s.io.api.autoscaling.v1.Scale
     package struct Scale: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 963) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1002) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -481,7 +481,7 @@ extension AutoscalingV1 {
     ///
     /// k8s.io.api.autoscaling.v1.ScaleSpec
     package struct ScaleSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 964) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1003) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// How many pods are wanted.
@@ -495,7 +495,7 @@ extension AutoscalingV1 {
     ///
     /// k8s.io.api.autoscaling.v1.ScaleStatus
     package struct ScaleStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 965) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1004) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// How many pods there are.

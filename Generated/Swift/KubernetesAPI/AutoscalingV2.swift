@@ -12,6 +12,7 @@ extension AutoscalingV2 {
         @inlinable package static var scalingActive: Self { Self(rawValue: "ScalingActive") }
         @inlinable package static var ableToScale: Self { Self(rawValue: "AbleToScale") }
         @inlinable package static var scalingLimited: Self { Self(rawValue: "ScalingLimited") }
+        @inlinable package static var scaledToZero: Self { Self(rawValue: "ScaledToZero") }
     }
 
     /// The values of `MetricSpec.type`, `MetricStatus.type`.
@@ -55,7 +56,7 @@ extension AutoscalingV2 {
     ///
     /// k8s.io.api.autoscaling.v2.ContainerResourceMetricSource
     package struct ContainerResourceMetricSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 966) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1005) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The resource, such as cpu.
@@ -79,7 +80,7 @@ extension AutoscalingV2 {
     ///
     /// k8s.io.api.autoscaling.v2.ContainerResourceMetricStatus
     package struct ContainerResourceMetricStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 967) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1006) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The resource, such as cpu.
@@ -103,7 +104,7 @@ extension AutoscalingV2 {
     ///
     /// k8s.io.api.autoscaling.v2.CrossVersionObjectReference
     package struct CrossVersionObjectReference: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 968) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1007) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's kind.
@@ -127,7 +128,7 @@ extension AutoscalingV2 {
     ///
     /// k8s.io.api.autoscaling.v2.ExternalMetricSource
     package struct ExternalMetricSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 969) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1008) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The metric.
@@ -146,7 +147,7 @@ extension AutoscalingV2 {
     ///
     /// k8s.io.api.autoscaling.v2.ExternalMetricStatus
     package struct ExternalMetricStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 970) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1009) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The metric.
@@ -165,7 +166,7 @@ extension AutoscalingV2 {
     ///
     /// k8s.io.api.autoscaling.v2.HPAScalingPolicy
     package struct HPAScalingPolicy: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 971) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1010) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Pods counts pods, Percent parts of the present number.
@@ -189,7 +190,7 @@ extension AutoscalingV2 {
     ///
     /// k8s.io.api.autoscaling.v2.HPAScalingRules
     package struct HPAScalingRules: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 972) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1011) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Which of the policies counts: Max, the default, Min, or Disabled for no change.
@@ -208,13 +209,19 @@ extension AutoscalingV2 {
             get { self.underlying[optional: 3] }
             set { self.underlying[optional: 3] = newValue }
         }
+        /// The fraction by which a metric may miss its target in this direction before the workload is scaled, such as
+        /// 0.05. The cluster's default is 0.1.
+        package var tolerance: Resource.Quantity? {
+            get { self.underlying[optional: 4] }
+            set { self.underlying[optional: 4] = newValue }
+        }
     }
 
     /// Sets the number of pods of a workload by what they have to do.
     ///
     /// k8s.io.api.autoscaling.v2.HorizontalPodAutoscaler
     package struct HorizontalPodAutoscaler: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 973) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1012) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -238,7 +245,7 @@ extension AutoscalingV2 {
     ///
     /// k8s.io.api.autoscaling.v2.HorizontalPodAutoscalerBehavior
     package struct HorizontalPodAutoscalerBehavior: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 974) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1013) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Upwards. By default by 4 pods or to the double in 15 seconds, whichever is more.
@@ -257,7 +264,7 @@ extension AutoscalingV2 {
     ///
     /// k8s.io.api.autoscaling.v2.HorizontalPodAutoscalerCondition
     package struct HorizontalPodAutoscalerCondition: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 975) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1014) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// What the condition is about. There is at most one condition of each type.
@@ -291,7 +298,7 @@ extension AutoscalingV2 {
     ///
     /// k8s.io.api.autoscaling.v2.HorizontalPodAutoscalerList
     package struct HorizontalPodAutoscalerList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 976) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1015) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -310,7 +317,7 @@ extension AutoscalingV2 {
     ///
     /// k8s.io.api.autoscaling.v2.HorizontalPodAutoscalerSpec
     package struct HorizontalPodAutoscalerSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 977) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1016) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The workload, such as a Deployment.
@@ -344,7 +351,7 @@ extension AutoscalingV2 {
     ///
     /// k8s.io.api.autoscaling.v2.HorizontalPodAutoscalerStatus
     package struct HorizontalPodAutoscalerStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 978) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1017) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The latest metadata.generation that the controller has acted on.
@@ -383,7 +390,7 @@ extension AutoscalingV2 {
     ///
     /// k8s.io.api.autoscaling.v2.MetricIdentifier
     package struct MetricIdentifier: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 979) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1018) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The metric's name.
@@ -402,7 +409,7 @@ extension AutoscalingV2 {
     ///
     /// k8s.io.api.autoscaling.v2.MetricSpec
     package struct MetricSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 980) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1019) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Resource, ContainerResource, Pods, Object or External.
@@ -441,7 +448,7 @@ extension AutoscalingV2 {
     ///
     /// k8s.io.api.autoscaling.v2.MetricStatus
     package struct MetricStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 981) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1020) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Resource, ContainerResource, Pods, Object or External.
@@ -480,7 +487,7 @@ extension AutoscalingV2 {
     ///
     /// k8s.io.api.autoscaling.v2.MetricTarget
     package struct MetricTarget: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 982) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1021) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Utilization, Value or AverageValue: which of the others is set.
@@ -509,7 +516,7 @@ extension AutoscalingV2 {
     ///
     /// k8s.io.api.autoscaling.v2.MetricValueStatus
     package struct MetricValueStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 983) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1022) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The value itself.
@@ -533,7 +540,7 @@ extension AutoscalingV2 {
     ///
     /// k8s.io.api.autoscaling.v2.ObjectMetricSource
     package struct ObjectMetricSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 984) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1023) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object that the metric is about.
@@ -557,7 +564,7 @@ extension AutoscalingV2 {
     ///
     /// k8s.io.api.autoscaling.v2.ObjectMetricStatus
     package struct ObjectMetricStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 985) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1024) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The metric.
@@ -581,7 +588,7 @@ extension AutoscalingV2 {
     ///
     /// k8s.io.api.autoscaling.v2.PodsMetricSource
     package struct PodsMetricSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 986) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1025) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The metric.
@@ -600,7 +607,7 @@ extension AutoscalingV2 {
     ///
     /// k8s.io.api.autoscaling.v2.PodsMetricStatus
     package struct PodsMetricStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 987) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1026) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The metric.
@@ -619,7 +626,7 @@ extension AutoscalingV2 {
     ///
     /// k8s.io.api.autoscaling.v2.ResourceMetricSource
     package struct ResourceMetricSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 988) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1027) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The resource, such as cpu.
@@ -638,7 +645,7 @@ extension AutoscalingV2 {
     ///
     /// k8s.io.api.autoscaling.v2.ResourceMetricStatus
     package struct ResourceMetricStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 989) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1028) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The resource, such as cpu.

@@ -41,12 +41,16 @@ extension BatchV1 {
         @inlinable package static var failed: Self { Self(rawValue: "Failed") }
     }
 
-    /// The values of `PodFailurePolicyOnExitCodesRequirement.operator`.
-    @usableFromInline package struct PodFailurePolicyOnExitCodesOperator: OpenEnum {
+    /// The values of `PodFailurePolicyOnPodConditionsPattern.type`.
+    @usableFromInline package struct PodFailurePolicyOnPodConditionsPatternType: OpenEnum {
         @usableFromInline package let rawValue: String
         @inlinable package init(rawValue: String) { self.rawValue = rawValue }
-        @inlinable package static var `in`: Self { Self(rawValue: "In") }
-        @inlinable package static var notIn: Self { Self(rawValue: "NotIn") }
+        @inlinable package static var containersReady: Self { Self(rawValue: "ContainersReady") }
+        @inlinable package static var initialized: Self { Self(rawValue: "Initialized") }
+        @inlinable package static var ready: Self { Self(rawValue: "Ready") }
+        @inlinable package static var podScheduled: Self { Self(rawValue: "PodScheduled") }
+        @inlinable package static var disruptionTarget: Self { Self(rawValue: "DisruptionTarget") }
+        @inlinable package static var podReadyToStartContainers: Self { Self(rawValue: "PodReadyToStartContainers") }
     }
 
     /// The values of `PodFailurePolicyRule.action`.
@@ -63,7 +67,7 @@ extension BatchV1 {
     ///
     /// k8s.io.api.batch.v1.CronJob
     package struct CronJob: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 990) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1029) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -87,7 +91,7 @@ extension BatchV1 {
     ///
     /// k8s.io.api.batch.v1.CronJobList
     package struct CronJobList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 991) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1030) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -106,7 +110,7 @@ extension BatchV1 {
     ///
     /// k8s.io.api.batch.v1.CronJobSpec
     package struct CronJobSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 992) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1031) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The times, in the form of cron: minute, hour, day of month, month, day of week.
@@ -156,7 +160,7 @@ extension BatchV1 {
     ///
     /// k8s.io.api.batch.v1.CronJobStatus
     package struct CronJobStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 993) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1032) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The Jobs that run.
@@ -180,7 +184,7 @@ extension BatchV1 {
     ///
     /// k8s.io.api.batch.v1.Job
     package struct Job: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 994) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1033) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -204,7 +208,7 @@ extension BatchV1 {
     ///
     /// k8s.io.api.batch.v1.JobCondition
     package struct JobCondition: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 995) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1034) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// What the condition is about. There is at most one condition of each type.
@@ -243,7 +247,7 @@ extension BatchV1 {
     ///
     /// k8s.io.api.batch.v1.JobList
     package struct JobList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 996) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1035) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -262,7 +266,7 @@ extension BatchV1 {
     ///
     /// k8s.io.api.batch.v1.JobSpec
     package struct JobSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 997) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1036) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// How many pods run at once at most. 1 by default.
@@ -353,7 +357,7 @@ extension BatchV1 {
     ///
     /// k8s.io.api.batch.v1.JobStatus
     package struct JobStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 998) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1037) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The latest observations of the object's state, one of each type.
@@ -417,7 +421,7 @@ extension BatchV1 {
     ///
     /// k8s.io.api.batch.v1.JobTemplateSpec
     package struct JobTemplateSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 999) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1038) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Labels and annotations of the Jobs.
@@ -436,7 +440,7 @@ extension BatchV1 {
     ///
     /// k8s.io.api.batch.v1.PodFailurePolicy
     package struct PodFailurePolicy: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1000) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1039) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The rules. The first that fits counts. At most 20.
@@ -450,7 +454,7 @@ extension BatchV1 {
     ///
     /// k8s.io.api.batch.v1.PodFailurePolicyOnExitCodesRequirement
     package struct PodFailurePolicyOnExitCodesRequirement: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1001) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1040) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The container. Any when not set.
@@ -459,8 +463,8 @@ extension BatchV1 {
             set { self.underlying[optional: 1] = newValue }
         }
         /// In or NotIn.
-        package var `operator`: BatchV1.PodFailurePolicyOnExitCodesOperator {
-            get { BatchV1.PodFailurePolicyOnExitCodesOperator(rawValue: self.underlying[2]) }
+        package var `operator`: CoreV1.PodFailurePolicyOnExitCodesOperator {
+            get { CoreV1.PodFailurePolicyOnExitCodesOperator(rawValue: self.underlying[2]) }
             set { self.underlying[2] = newValue.rawValue }
         }
         /// The values to compare with. 0 is not allowed with In.
@@ -474,12 +478,12 @@ extension BatchV1 {
     ///
     /// k8s.io.api.batch.v1.PodFailurePolicyOnPodConditionsPattern
     package struct PodFailurePolicyOnPodConditionsPattern: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1002) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1041) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The condition's type.
-        package var type: CoreV1.PodConditionType {
-            get { CoreV1.PodConditionType(rawValue: self.underlying[1]) }
+        package var type: BatchV1.PodFailurePolicyOnPodConditionsPatternType {
+            get { BatchV1.PodFailurePolicyOnPodConditionsPatternType(rawValue: self.underlying[1]) }
             set { self.underlying[1] = newValue.rawValue }
         }
         /// The condition's status; True by default.
@@ -493,7 +497,7 @@ extension BatchV1 {
     ///
     /// k8s.io.api.batch.v1.PodFailurePolicyRule
     package struct PodFailurePolicyRule: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1003) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1042) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// FailJob fails the Job, FailIndex the index; Ignore does not count the failure, Count counts it as usual.
@@ -517,7 +521,7 @@ extension BatchV1 {
     ///
     /// k8s.io.api.batch.v1.SuccessPolicy
     package struct SuccessPolicy: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1004) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1043) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The rules. The first that holds ends the Job.
@@ -531,7 +535,7 @@ extension BatchV1 {
     ///
     /// k8s.io.api.batch.v1.SuccessPolicyRule
     package struct SuccessPolicyRule: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1005) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1044) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The indexes that matter, such as 1,3-5,7. All of them must succeed when succeededCount is not set.
@@ -550,7 +554,7 @@ extension BatchV1 {
     ///
     /// k8s.io.api.batch.v1.UncountedTerminatedPods
     package struct UncountedTerminatedPods: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1006) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1045) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The identifiers of those that succeeded.

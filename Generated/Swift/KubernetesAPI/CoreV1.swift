@@ -57,11 +57,13 @@ extension CoreV1 {
         @inlinable package static var fallbackToLogsOnError: Self { Self(rawValue: "FallbackToLogsOnError") }
     }
 
-    /// The values of `Container.restartPolicy`, `EphemeralContainerCommon.restartPolicy`.
-    @usableFromInline package struct ContainerRestartPolicy: OpenEnum {
+    /// The values of `Container.restartPolicy`, `EphemeralContainerCommon.restartPolicy`, `PodSpec.restartPolicy`.
+    @usableFromInline package struct RestartPolicy: OpenEnum {
         @usableFromInline package let rawValue: String
         @inlinable package init(rawValue: String) { self.rawValue = rawValue }
         @inlinable package static var always: Self { Self(rawValue: "Always") }
+        @inlinable package static var never: Self { Self(rawValue: "Never") }
+        @inlinable package static var onFailure: Self { Self(rawValue: "OnFailure") }
     }
 
     /// The values of `ContainerPort.protocol`, `EndpointPort.protocol`, `PortStatus.protocol`, `ServicePort.protocol`,
@@ -107,6 +109,22 @@ extension CoreV1 {
         @inlinable package init(rawValue: String) { self.rawValue = rawValue }
         @inlinable package static var notRequired: Self { Self(rawValue: "NotRequired") }
         @inlinable package static var restartContainer: Self { Self(rawValue: "RestartContainer") }
+    }
+
+    /// The values of `ContainerRestartRule.action`.
+    @usableFromInline package struct ContainerRestartRuleAction: OpenEnum {
+        @usableFromInline package let rawValue: String
+        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
+        @inlinable package static var restart: Self { Self(rawValue: "Restart") }
+        @inlinable package static var restartAllContainers: Self { Self(rawValue: "RestartAllContainers") }
+    }
+
+    /// The values of `ContainerRestartRuleOnExitCodes.operator`, `PodFailurePolicyOnExitCodesRequirement.operator`.
+    @usableFromInline package struct PodFailurePolicyOnExitCodesOperator: OpenEnum {
+        @usableFromInline package let rawValue: String
+        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
+        @inlinable package static var `in`: Self { Self(rawValue: "In") }
+        @inlinable package static var notIn: Self { Self(rawValue: "NotIn") }
     }
 
     /// The values of `EmptyDirVolumeSource.medium`.
@@ -244,6 +262,7 @@ extension CoreV1 {
         @inlinable package static var nodeResizeError: Self { Self(rawValue: "NodeResizeError") }
         @inlinable package static var modifyVolumeError: Self { Self(rawValue: "ModifyVolumeError") }
         @inlinable package static var modifyingVolume: Self { Self(rawValue: "ModifyingVolume") }
+        @inlinable package static var unused: Self { Self(rawValue: "Unused") }
     }
 
     /// The values of `PersistentVolumeClaimSpec.accessModes`, `PersistentVolumeClaimStatus.accessModes`,
@@ -294,8 +313,7 @@ extension CoreV1 {
         @inlinable package static var failed: Self { Self(rawValue: "Failed") }
     }
 
-    /// The values of `PodCondition.type`, `PodReadinessGate.conditionType`,
-    /// `PodFailurePolicyOnPodConditionsPattern.type`.
+    /// The values of `PodCondition.type`, `PodReadinessGate.conditionType`.
     @usableFromInline package struct PodConditionType: OpenEnum {
         @usableFromInline package let rawValue: String
         @inlinable package init(rawValue: String) { self.rawValue = rawValue }
@@ -305,6 +323,9 @@ extension CoreV1 {
         @inlinable package static var podScheduled: Self { Self(rawValue: "PodScheduled") }
         @inlinable package static var disruptionTarget: Self { Self(rawValue: "DisruptionTarget") }
         @inlinable package static var podReadyToStartContainers: Self { Self(rawValue: "PodReadyToStartContainers") }
+        @inlinable package static var podResizePending: Self { Self(rawValue: "PodResizePending") }
+        @inlinable package static var podResizeInProgress: Self { Self(rawValue: "PodResizeInProgress") }
+        @inlinable package static var allContainersRestarting: Self { Self(rawValue: "AllContainersRestarting") }
     }
 
     /// The values of `PodOS.name`.
@@ -337,15 +358,6 @@ extension CoreV1 {
         @inlinable package init(rawValue: String) { self.rawValue = rawValue }
         @inlinable package static var recursive: Self { Self(rawValue: "Recursive") }
         @inlinable package static var mountOption: Self { Self(rawValue: "MountOption") }
-    }
-
-    /// The values of `PodSpec.restartPolicy`.
-    @usableFromInline package struct RestartPolicy: OpenEnum {
-        @usableFromInline package let rawValue: String
-        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
-        @inlinable package static var always: Self { Self(rawValue: "Always") }
-        @inlinable package static var onFailure: Self { Self(rawValue: "OnFailure") }
-        @inlinable package static var never: Self { Self(rawValue: "Never") }
     }
 
     /// The values of `PodSpec.dnsPolicy`.
@@ -390,7 +402,6 @@ extension CoreV1 {
     @usableFromInline package struct PodResizeStatus: OpenEnum {
         @usableFromInline package let rawValue: String
         @inlinable package init(rawValue: String) { self.rawValue = rawValue }
-        @inlinable package static var proposed: Self { Self(rawValue: "Proposed") }
         @inlinable package static var inProgress: Self { Self(rawValue: "InProgress") }
         @inlinable package static var deferred: Self { Self(rawValue: "Deferred") }
         @inlinable package static var infeasible: Self { Self(rawValue: "Infeasible") }
@@ -422,6 +433,7 @@ extension CoreV1 {
         @inlinable package static var notBestEffort: Self { Self(rawValue: "NotBestEffort") }
         @inlinable package static var priorityClass: Self { Self(rawValue: "PriorityClass") }
         @inlinable package static var crossNamespacePodAffinity: Self { Self(rawValue: "CrossNamespacePodAffinity") }
+        @inlinable package static var volumeAttributesClass: Self { Self(rawValue: "VolumeAttributesClass") }
     }
 
     /// The values of `Secret.type`.
@@ -504,6 +516,8 @@ extension CoreV1 {
         @inlinable package init(rawValue: String) { self.rawValue = rawValue }
         @inlinable package static var exists: Self { Self(rawValue: "Exists") }
         @inlinable package static var equal: Self { Self(rawValue: "Equal") }
+        @inlinable package static var lt: Self { Self(rawValue: "Lt") }
+        @inlinable package static var gt: Self { Self(rawValue: "Gt") }
     }
 
     /// The values of `TopologySpreadConstraint.whenUnsatisfiable`.
@@ -544,7 +558,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.AWSElasticBlockStoreVolumeSource
     package struct AWSElasticBlockStoreVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 662) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 689) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The identifier of the disk.
@@ -574,7 +588,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.Affinity
     package struct Affinity: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 663) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 690) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// By the node's own labels.
@@ -598,7 +612,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.AppArmorProfile
     package struct AppArmorProfile: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 664) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 691) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// RuntimeDefault is the runtime's own profile, Localhost one loaded on the node, Unconfined none.
@@ -617,7 +631,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.AttachedVolume
     package struct AttachedVolume: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 665) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 692) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The volume's name.
@@ -634,7 +648,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.AvoidPods
     package struct AvoidPods: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 666) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 693) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var preferAvoidPods: [CoreV1.PreferAvoidPodsEntry] {
@@ -647,7 +661,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.AzureDiskVolumeSource
     package struct AzureDiskVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 667) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 694) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The name of the disk.
@@ -687,7 +701,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.AzureFilePersistentVolumeSource
     package struct AzureFilePersistentVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 668) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 695) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The Secret with the account's name and key.
@@ -716,7 +730,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.AzureFileVolumeSource
     package struct AzureFileVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 669) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 696) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The Secret with the account's name and key.
@@ -740,7 +754,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.Binding
     package struct Binding: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 670) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 697) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -759,7 +773,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.CSIPersistentVolumeSource
     package struct CSIPersistentVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 671) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 698) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The name of the driver.
@@ -819,7 +833,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.CSIVolumeSource
     package struct CSIVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 672) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 699) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The name of the driver.
@@ -853,7 +867,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.Capabilities
     package struct Capabilities: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 673) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 700) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Capabilities to give beyond the runtime's, without CAP_: NET_ADMIN. ALL stands for every one.
@@ -872,7 +886,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.CephFSPersistentVolumeSource
     package struct CephFSPersistentVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 674) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 701) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The addresses of Ceph's monitors.
@@ -911,7 +925,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.CephFSVolumeSource
     package struct CephFSVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 675) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 702) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The addresses of Ceph's monitors.
@@ -950,7 +964,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.CinderPersistentVolumeSource
     package struct CinderPersistentVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 676) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 703) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The identifier of the disk.
@@ -980,7 +994,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.CinderVolumeSource
     package struct CinderVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 677) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 704) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The identifier of the disk.
@@ -1010,7 +1024,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ClientIPConfig
     package struct ClientIPConfig: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 678) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 705) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Seconds after which the choice is forgotten: 1 to 86400, 10800 by default.
@@ -1024,7 +1038,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ClusterTrustBundleProjection
     package struct ClusterTrustBundleProjection: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 679) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 706) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// One bundle by its name. Not along with signerName and labelSelector.
@@ -1058,7 +1072,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ComponentCondition
     package struct ComponentCondition: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 680) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 707) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The condition: Healthy.
@@ -1087,7 +1101,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ComponentStatus
     package struct ComponentStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 681) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 708) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -1106,7 +1120,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ComponentStatusList
     package struct ComponentStatusList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 682) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 709) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -1125,7 +1139,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ConfigMap
     package struct ConfigMap: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 683) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 710) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -1154,7 +1168,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ConfigMapEnvSource
     package struct ConfigMapEnvSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 684) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 711) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Which object of the pod's namespace is meant.
@@ -1173,7 +1187,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ConfigMapKeySelector
     package struct ConfigMapKeySelector: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 685) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 712) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Which object of the pod's namespace is meant.
@@ -1197,7 +1211,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ConfigMapList
     package struct ConfigMapList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 686) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 713) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -1216,7 +1230,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ConfigMapNodeConfigSource
     package struct ConfigMapNodeConfigSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 687) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 714) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Identifies the ConfigMap or the entry in it. No longer used.
@@ -1250,7 +1264,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ConfigMapProjection
     package struct ConfigMapProjection: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 688) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 715) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Which object of the pod's namespace is meant.
@@ -1274,7 +1288,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ConfigMapVolumeSource
     package struct ConfigMapVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 689) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 716) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Which object of the pod's namespace is meant.
@@ -1304,7 +1318,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.Container
     package struct Container: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 690) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 717) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The container's name, unique within the pod. A DNS label. It cannot be changed.
@@ -1431,9 +1445,39 @@ extension CoreV1 {
         }
         /// Only for init containers, and only Always: the container starts before the others and keeps running beside
         /// them (a sidecar).
-        package var restartPolicy: CoreV1.ContainerRestartPolicy? {
-            get { self.underlying[optional: 24].map(CoreV1.ContainerRestartPolicy.init(rawValue:)) }
+        package var restartPolicy: CoreV1.RestartPolicy? {
+            get { self.underlying[optional: 24].map(CoreV1.RestartPolicy.init(rawValue:)) }
             set { self.underlying[optional: 24] = newValue?.rawValue }
+        }
+        /// Up to 20 rules for when the container exits. The first that matches decides, and otherwise the container's
+        /// `restartPolicy`, which must be set.
+        package var restartPolicyRules: [CoreV1.ContainerRestartRule] {
+            get { self.underlying[list: 25] }
+            set { self.underlying[list: 25] = newValue }
+        }
+    }
+
+    /// Links a container's extended resource to a request of a ResourceClaim.
+    ///
+    /// k8s.io.api.core.v1.ContainerExtendedResourceRequest
+    package struct ContainerExtendedResourceRequest: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 718) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        /// The container that asks for the resource.
+        package var containerName: String {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+        /// The extended resource.
+        package var resourceName: String {
+            get { self.underlying[2] }
+            set { self.underlying[2] = newValue }
+        }
+        /// The request in the claim that provides it.
+        package var requestName: String {
+            get { self.underlying[3] }
+            set { self.underlying[3] = newValue }
         }
     }
 
@@ -1441,7 +1485,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ContainerImage
     package struct ContainerImage: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 691) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 719) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The names of the image, by tag and by digest.
@@ -1460,7 +1504,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ContainerPort
     package struct ContainerPort: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 692) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 720) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// A name that Services can use for the port. At most 15 characters, unique within the pod.
@@ -1495,7 +1539,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ContainerResizePolicy
     package struct ContainerResizePolicy: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 693) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 721) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The resource: cpu or memory.
@@ -1510,11 +1554,49 @@ extension CoreV1 {
         }
     }
 
+    /// A reaction to certain exit codes of a container.
+    ///
+    /// k8s.io.api.core.v1.ContainerRestartRule
+    package struct ContainerRestartRule: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 722) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        /// Restart starts this container again, and RestartAllContainers the whole pod, from its first init container.
+        package var action: CoreV1.ContainerRestartRuleAction {
+            get { CoreV1.ContainerRestartRuleAction(rawValue: self.underlying[1]) }
+            set { self.underlying[1] = newValue.rawValue }
+        }
+        /// The exit codes that the rule applies to.
+        package var exitCodes: CoreV1.ContainerRestartRuleOnExitCodes? {
+            get { self.underlying[optional: 2] }
+            set { self.underlying[optional: 2] = newValue }
+        }
+    }
+
+    /// A condition on a container's exit code.
+    ///
+    /// k8s.io.api.core.v1.ContainerRestartRuleOnExitCodes
+    package struct ContainerRestartRuleOnExitCodes: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 723) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        /// Whether the exit code must be among the values (In) or not (NotIn).
+        package var `operator`: CoreV1.PodFailurePolicyOnExitCodesOperator {
+            get { CoreV1.PodFailurePolicyOnExitCodesOperator(rawValue: self.underlying[1]) }
+            set { self.underlying[1] = newValue.rawValue }
+        }
+        /// Up to 255 exit codes.
+        package var values: [Int32] {
+            get { self.underlying[list: 2] }
+            set { self.underlying[list: 2] = newValue }
+        }
+    }
+
     /// What a container is doing. At most one of the members is set; waiting is meant when none is.
     ///
     /// k8s.io.api.core.v1.ContainerState
     package struct ContainerState: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 694) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 724) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The container is not running yet, or not any more.
@@ -1538,7 +1620,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ContainerStateRunning
     package struct ContainerStateRunning: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 695) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 725) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// When it was started.
@@ -1552,7 +1634,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ContainerStateTerminated
     package struct ContainerStateTerminated: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 696) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 726) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The status that its process exited with.
@@ -1596,7 +1678,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ContainerStateWaiting
     package struct ContainerStateWaiting: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 697) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 727) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// One word on what it waits for, such as ContainerCreating or ImagePullBackOff.
@@ -1615,7 +1697,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ContainerStatus
     package struct ContainerStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 698) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 728) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The container's name.
@@ -1688,13 +1770,18 @@ extension CoreV1 {
             get { self.underlying[list: 14] }
             set { self.underlying[list: 14] = newValue }
         }
+        /// The signal that will stop the container.
+        package var stopSignal: String? {
+            get { self.underlying[optional: 15] }
+            set { self.underlying[optional: 15] = newValue }
+        }
     }
 
     /// The user that a container's first process runs as.
     ///
     /// k8s.io.api.core.v1.ContainerUser
     package struct ContainerUser: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 699) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 729) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The user on Linux.
@@ -1708,7 +1795,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.DaemonEndpoint
     package struct DaemonEndpoint: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 700) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 730) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The number of the port.
@@ -1722,7 +1809,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.DownwardAPIProjection
     package struct DownwardAPIProjection: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 701) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 731) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The files.
@@ -1736,7 +1823,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.DownwardAPIVolumeFile
     package struct DownwardAPIVolumeFile: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 702) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 732) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The file, relative to the volume. No part of it may be "..".
@@ -1765,7 +1852,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.DownwardAPIVolumeSource
     package struct DownwardAPIVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 703) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 733) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The files.
@@ -1785,7 +1872,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.EmptyDirVolumeSource
     package struct EmptyDirVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 704) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 734) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Where the files are kept. Memory keeps them in a tmpfs, which counts as memory used. By default they are on
@@ -1805,7 +1892,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.EndpointAddress
     package struct EndpointAddress: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 705) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 735) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The address. Not a loopback, link-local or multicast one.
@@ -1834,7 +1921,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.EndpointPort
     package struct EndpointPort: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 706) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 736) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The port's name. It must be that of the Service's port; may be empty if there is just one.
@@ -1863,7 +1950,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.EndpointSubset
     package struct EndpointSubset: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 707) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 737) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Addresses that are ready.
@@ -1887,7 +1974,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.Endpoints
     package struct Endpoints: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 708) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 738) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -1906,7 +1993,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.EndpointsList
     package struct EndpointsList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 709) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 739) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -1925,7 +2012,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.EnvFromSource
     package struct EnvFromSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 710) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 740) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Text to put before each key.
@@ -1949,7 +2036,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.EnvVar
     package struct EnvVar: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 711) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 741) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The variable's name.
@@ -1973,7 +2060,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.EnvVarSource
     package struct EnvVarSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 712) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 742) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// A field of the pod, such as metadata.name, spec.nodeName or status.podIP.
@@ -1996,13 +2083,18 @@ extension CoreV1 {
             get { self.underlying[optional: 4] }
             set { self.underlying[optional: 4] = newValue }
         }
+        /// A variable from a file in an emptyDir volume, read when the container starts.
+        package var fileKeyRef: CoreV1.FileKeySelector? {
+            get { self.underlying[optional: 5] }
+            set { self.underlying[optional: 5] = newValue }
+        }
     }
 
     /// A container added to a running pod, to look into it. It is never restarted, and cannot be removed.
     ///
     /// k8s.io.api.core.v1.EphemeralContainer
     package struct EphemeralContainer: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 713) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 743) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var ephemeralContainerCommon: CoreV1.EphemeralContainerCommon {
@@ -2020,7 +2112,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.EphemeralContainerCommon
     package struct EphemeralContainerCommon: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 714) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 744) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The container's name, unique within the pod. A DNS label. It cannot be changed.
@@ -2145,9 +2237,14 @@ extension CoreV1 {
             set { self.underlying[list: 23] = newValue }
         }
         /// Not allowed for ephemeral containers.
-        package var restartPolicy: CoreV1.ContainerRestartPolicy? {
-            get { self.underlying[optional: 24].map(CoreV1.ContainerRestartPolicy.init(rawValue:)) }
+        package var restartPolicy: CoreV1.RestartPolicy? {
+            get { self.underlying[optional: 24].map(CoreV1.RestartPolicy.init(rawValue:)) }
             set { self.underlying[optional: 24] = newValue?.rawValue }
+        }
+        /// Not allowed for ephemeral containers.
+        package var restartPolicyRules: [CoreV1.ContainerRestartRule] {
+            get { self.underlying[list: 25] }
+            set { self.underlying[list: 25] = newValue }
         }
     }
 
@@ -2155,7 +2252,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.EphemeralVolumeSource
     package struct EphemeralVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 715) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 745) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// What the claim is made from. It is named POD-VOLUME.
@@ -2169,7 +2266,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.Event
     package struct Event: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 716) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 746) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -2253,7 +2350,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.EventList
     package struct EventList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 717) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 747) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -2272,7 +2369,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.EventSeries
     package struct EventSeries: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 718) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 748) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// How many times it has happened.
@@ -2291,7 +2388,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.EventSource
     package struct EventSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 719) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 749) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The program.
@@ -2310,7 +2407,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ExecAction
     package struct ExecAction: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 720) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 750) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The program and its arguments. It is run without a shell.
@@ -2324,7 +2421,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.FCVolumeSource
     package struct FCVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 721) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 751) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The world wide names of the targets. Together with lun.
@@ -2355,11 +2452,40 @@ extension CoreV1 {
         }
     }
 
+    /// A variable in a file of `NAME='value'` lines.
+    ///
+    /// k8s.io.api.core.v1.FileKeySelector
+    package struct FileKeySelector: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 752) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        /// The emptyDir volume that has the file.
+        package var volumeName: String {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+        /// The file's path inside the volume, without `..`.
+        package var path: String {
+            get { self.underlying[2] }
+            set { self.underlying[2] = newValue }
+        }
+        /// The variable's name in the file.
+        package var key: String {
+            get { self.underlying[3] }
+            set { self.underlying[3] = newValue }
+        }
+        /// Lets the container start without the variable if it is not found.
+        package var optional: Bool? {
+            get { self.underlying[optional: 4] }
+            set { self.underlying[optional: 4] = newValue }
+        }
+    }
+
     /// A volume of a driver that is a program on the node. Superseded by CSI.
     ///
     /// k8s.io.api.core.v1.FlexPersistentVolumeSource
     package struct FlexPersistentVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 722) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 753) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The name of the driver.
@@ -2394,7 +2520,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.FlexVolumeSource
     package struct FlexVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 723) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 754) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The name of the driver.
@@ -2429,7 +2555,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.FlockerVolumeSource
     package struct FlockerVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 724) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 755) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The name of the data set. Superseded by datasetUUID.
@@ -2448,7 +2574,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.GCEPersistentDiskVolumeSource
     package struct GCEPersistentDiskVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 725) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 756) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The name of the disk.
@@ -2478,7 +2604,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.GRPCAction
     package struct GRPCAction: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 726) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 757) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The port to ask at, 1 to 65535.
@@ -2497,7 +2623,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.GitRepoVolumeSource
     package struct GitRepoVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 727) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 758) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The address of the repository.
@@ -2521,7 +2647,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.GlusterfsPersistentVolumeSource
     package struct GlusterfsPersistentVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 728) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 759) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The Endpoints object with the servers' addresses.
@@ -2550,7 +2676,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.GlusterfsVolumeSource
     package struct GlusterfsVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 729) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 760) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The Endpoints object with the servers' addresses.
@@ -2574,7 +2700,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.HTTPGetAction
     package struct HTTPGetAction: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 730) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 761) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The path to ask for; / by default.
@@ -2608,7 +2734,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.HTTPHeader
     package struct HTTPHeader: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 731) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 762) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The header's name.
@@ -2627,7 +2753,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.HostAlias
     package struct HostAlias: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 732) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 763) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The address.
@@ -2646,7 +2772,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.HostIP
     package struct HostIP: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 733) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 764) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The address.
@@ -2660,7 +2786,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.HostPathVolumeSource
     package struct HostPathVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 734) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 765) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The path on the node. A symbolic link is followed.
@@ -2680,7 +2806,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ISCSIPersistentVolumeSource
     package struct ISCSIPersistentVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 735) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 766) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The address of the target, with the port unless that is 860 or 3260.
@@ -2745,7 +2871,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ISCSIVolumeSource
     package struct ISCSIVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 736) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 767) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The address of the target, with the port unless that is 860 or 3260.
@@ -2810,7 +2936,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ImageVolumeSource
     package struct ImageVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 737) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 768) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The image, named as for containers.
@@ -2826,11 +2952,25 @@ extension CoreV1 {
         }
     }
 
+    /// The state of an image volume.
+    ///
+    /// k8s.io.api.core.v1.ImageVolumeStatus
+    package struct ImageVolumeStatus: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 769) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        /// The mounted image, with its digest.
+        package var imageRef: String {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+    }
+
     /// Puts one entry into a file.
     ///
     /// k8s.io.api.core.v1.KeyToPath
     package struct KeyToPath: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 738) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 770) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The entry's key.
@@ -2854,7 +2994,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.Lifecycle
     package struct Lifecycle: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 739) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 771) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Done right after the start, alongside the program. When it fails, the container is ended.
@@ -2867,13 +3007,18 @@ extension CoreV1 {
             get { self.underlying[optional: 2] }
             set { self.underlying[optional: 2] = newValue }
         }
+        /// The signal that stops the container, instead of its image's. It needs `spec.os.name`.
+        package var stopSignal: String? {
+            get { self.underlying[optional: 3] }
+            set { self.underlying[optional: 3] = newValue }
+        }
     }
 
     /// One thing to do. Just one member is set.
     ///
     /// k8s.io.api.core.v1.LifecycleHandler
     package struct LifecycleHandler: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 740) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 772) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Run a command in the container.
@@ -2902,7 +3047,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.LimitRange
     package struct LimitRange: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 741) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 773) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -2921,7 +3066,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.LimitRangeItem
     package struct LimitRangeItem: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 742) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 774) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// What is limited: Pod, Container or PersistentVolumeClaim.
@@ -2960,7 +3105,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.LimitRangeList
     package struct LimitRangeList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 743) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 775) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -2979,7 +3124,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.LimitRangeSpec
     package struct LimitRangeSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 744) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 776) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The limits, by kind of thing.
@@ -2993,7 +3138,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.LinuxContainerUser
     package struct LinuxContainerUser: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 745) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 777) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The user's number.
@@ -3015,7 +3160,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.List
     package struct List: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 746) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 778) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -3034,7 +3179,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.LoadBalancerIngress
     package struct LoadBalancerIngress: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 747) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 779) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The address, where the load balancer has one.
@@ -3063,7 +3208,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.LoadBalancerStatus
     package struct LoadBalancerStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 748) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 780) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The ways to it.
@@ -3077,7 +3222,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.LocalObjectReference
     package struct LocalObjectReference: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 749) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 781) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name.
@@ -3091,7 +3236,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.LocalVolumeSource
     package struct LocalVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 750) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 782) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The path on the node.
@@ -3110,7 +3255,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ModifyVolumeStatus
     package struct ModifyVolumeStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 751) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 783) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The class to change to.
@@ -3129,7 +3274,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.NFSVolumeSource
     package struct NFSVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 752) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 784) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The name or address of the server.
@@ -3153,7 +3298,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.Namespace
     package struct Namespace: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 753) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 785) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -3177,7 +3322,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.NamespaceCondition
     package struct NamespaceCondition: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 754) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 786) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// What the condition is about. There is at most one condition of each type.
@@ -3211,7 +3356,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.NamespaceList
     package struct NamespaceList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 755) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 787) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -3230,7 +3375,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.NamespaceSpec
     package struct NamespaceSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 756) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 788) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Who must be done before the namespace may go.
@@ -3244,7 +3389,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.NamespaceStatus
     package struct NamespaceStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 757) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 789) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Active, or Terminating while it is being emptied.
@@ -3263,7 +3408,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.Node
     package struct Node: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 758) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 790) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -3287,7 +3432,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.NodeAddress
     package struct NodeAddress: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 759) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 791) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Hostname, InternalIP, ExternalIP, InternalDNS or ExternalDNS.
@@ -3306,7 +3451,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.NodeAffinity
     package struct NodeAffinity: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 760) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 792) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// What must hold when the pod is placed. Later changes to the node do not evict the pod.
@@ -3321,11 +3466,35 @@ extension CoreV1 {
         }
     }
 
+    /// The node's own resources that one ResourceClaim takes.
+    ///
+    /// k8s.io.api.core.v1.NodeAllocatableResourceClaimStatus
+    package struct NodeAllocatableResourceClaimStatus: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 793) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        /// The name of the claim.
+        package var resourceClaimName: String {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+        /// The containers that use the claim.
+        package var containers: [String] {
+            get { self.underlying[list: 2] }
+            set { self.underlying[list: 2] = newValue }
+        }
+        /// The amounts, by resource.
+        package var resources: [String: Resource.Quantity] {
+            get { self.underlying[map: 3] }
+            set { self.underlying[map: 3] = newValue }
+        }
+    }
+
     /// One observation about the state of a Node.
     ///
     /// k8s.io.api.core.v1.NodeCondition
     package struct NodeCondition: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 761) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 794) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// What the condition is about. There is at most one condition of each type.
@@ -3364,7 +3533,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.NodeConfigSource
     package struct NodeConfigSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 762) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 795) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// No longer used.
@@ -3378,7 +3547,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.NodeConfigStatus
     package struct NodeConfigStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 763) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 796) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// No longer used.
@@ -3407,7 +3576,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.NodeDaemonEndpoints
     package struct NodeDaemonEndpoints: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 764) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 797) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The port of the kubelet.
@@ -3421,7 +3590,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.NodeFeatures
     package struct NodeFeatures: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 765) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 798) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Whether it knows the pod's supplementalGroupsPolicy.
@@ -3435,7 +3604,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.NodeList
     package struct NodeList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 766) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 799) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -3454,7 +3623,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.NodeProxyOptions
     package struct NodeProxyOptions: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 767) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 800) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The path on the node's kubelet that is asked for.
@@ -3468,7 +3637,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.NodeRuntimeHandler
     package struct NodeRuntimeHandler: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 768) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 801) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The handler's name; empty for the default one.
@@ -3487,7 +3656,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.NodeRuntimeHandlerFeatures
     package struct NodeRuntimeHandlerFeatures: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 769) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 802) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Whether it can mount trees read-only as a whole.
@@ -3506,7 +3675,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.NodeSelector
     package struct NodeSelector: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 770) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 803) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The terms.
@@ -3520,7 +3689,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.NodeSelectorRequirement
     package struct NodeSelectorRequirement: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 771) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 804) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The label's key, or the field's name.
@@ -3544,7 +3713,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.NodeSelectorTerm
     package struct NodeSelectorTerm: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 772) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 805) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Requirements on labels.
@@ -3563,7 +3732,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.NodeSpec
     package struct NodeSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 773) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 806) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The network that the node's pods get addresses from.
@@ -3607,7 +3776,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.NodeStatus
     package struct NodeStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 774) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 807) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The node's resources in all.
@@ -3675,13 +3844,32 @@ extension CoreV1 {
             get { self.underlying[optional: 13] }
             set { self.underlying[optional: 13] = newValue }
         }
+        /// The sorted names of the recent features that the kubelet supports.
+        package var declaredFeatures: [String] {
+            get { self.underlying[list: 14] }
+            set { self.underlying[list: 14] = newValue }
+        }
+    }
+
+    /// The swap space of a node.
+    ///
+    /// k8s.io.api.core.v1.NodeSwapStatus
+    package struct NodeSwapStatus: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 808) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        /// Its size in bytes.
+        package var capacity: Int64? {
+            get { self.underlying[optional: 1] }
+            set { self.underlying[optional: 1] = newValue }
+        }
     }
 
     /// A machine's identifiers and the versions of its software.
     ///
     /// k8s.io.api.core.v1.NodeSystemInfo
     package struct NodeSystemInfo: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 775) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 809) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The machine's identifier from /etc/machine-id.
@@ -3734,13 +3922,18 @@ extension CoreV1 {
             get { self.underlying[10] }
             set { self.underlying[10] = newValue }
         }
+        /// The node's swap space.
+        package var swap: CoreV1.NodeSwapStatus? {
+            get { self.underlying[optional: 11] }
+            set { self.underlying[optional: 11] = newValue }
+        }
     }
 
     /// A field of an object.
     ///
     /// k8s.io.api.core.v1.ObjectFieldSelector
     package struct ObjectFieldSelector: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 776) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 810) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version in which the field is named; v1 by default.
@@ -3759,7 +3952,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ObjectReference
     package struct ObjectReference: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 777) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 811) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's kind.
@@ -3803,7 +3996,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PersistentVolume
     package struct PersistentVolume: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 778) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 812) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -3827,7 +4020,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PersistentVolumeClaim
     package struct PersistentVolumeClaim: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 779) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 813) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -3851,7 +4044,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PersistentVolumeClaimCondition
     package struct PersistentVolumeClaimCondition: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 780) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 814) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// What the condition is about. There is at most one condition of each type.
@@ -3890,7 +4083,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PersistentVolumeClaimList
     package struct PersistentVolumeClaimList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 781) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 815) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -3909,7 +4102,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PersistentVolumeClaimSpec
     package struct PersistentVolumeClaimSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 782) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 816) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// How the volume is mounted: ReadWriteOnce (by one node), ReadOnlyMany, ReadWriteMany or ReadWriteOncePod (by
@@ -3964,7 +4157,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PersistentVolumeClaimStatus
     package struct PersistentVolumeClaimStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 783) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 817) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Pending, Bound, or Lost when the volume is gone.
@@ -4013,7 +4206,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PersistentVolumeClaimTemplate
     package struct PersistentVolumeClaimTemplate: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 784) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 818) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Labels and annotations of the claims.
@@ -4032,7 +4225,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PersistentVolumeClaimVolumeSource
     package struct PersistentVolumeClaimVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 785) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 819) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The claim, in the pod's namespace.
@@ -4051,7 +4244,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PersistentVolumeList
     package struct PersistentVolumeList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 786) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 820) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -4070,7 +4263,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PersistentVolumeSource
     package struct PersistentVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 787) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 821) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// A disk of Google Compute Engine. Deprecated: use a CSI driver.
@@ -4189,7 +4382,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PersistentVolumeSpec
     package struct PersistentVolumeSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 788) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 822) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// How large the volume is.
@@ -4249,7 +4442,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PersistentVolumeStatus
     package struct PersistentVolumeStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 789) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 823) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Pending, Available, Bound, Released (its claim is gone) or Failed.
@@ -4278,7 +4471,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PhotonPersistentDiskVolumeSource
     package struct PhotonPersistentDiskVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 790) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 824) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The identifier of the disk.
@@ -4298,7 +4491,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.Pod
     package struct Pod: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 791) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 825) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -4322,7 +4515,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PodAffinity
     package struct PodAffinity: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 792) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 826) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// What must hold when the pod is placed. Later changes do not evict the pod.
@@ -4341,7 +4534,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PodAffinityTerm
     package struct PodAffinityTerm: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 793) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 827) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The other pods, by their labels. None when not set.
@@ -4380,7 +4573,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PodAntiAffinity
     package struct PodAntiAffinity: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 794) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 828) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// What must not be near when the pod is placed. Later changes do not evict the pod.
@@ -4399,7 +4592,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PodAttachOptions
     package struct PodAttachOptions: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 795) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 829) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Whether what the client sends goes to the container's standard input. The default is false.
@@ -4430,11 +4623,55 @@ extension CoreV1 {
         }
     }
 
+    /// Files with a pod's private key and X.509 certificate.
+    ///
+    /// k8s.io.api.core.v1.PodCertificateProjection
+    package struct PodCertificateProjection: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 830) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        /// The signer that is asked for the certificate.
+        package var signerName: String {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+        /// The algorithm and size of the key, such as ECDSAP256.
+        package var keyType: String {
+            get { self.underlying[2] }
+            set { self.underlying[2] = newValue }
+        }
+        /// The longest validity that the certificate may have.
+        package var maxExpirationSeconds: Int32? {
+            get { self.underlying[optional: 3] }
+            set { self.underlying[optional: 3] = newValue }
+        }
+        /// The path of one PEM file with both the key and the certificate chain.
+        package var credentialBundlePath: String {
+            get { self.underlying[4] }
+            set { self.underlying[4] = newValue }
+        }
+        /// The path of a file with only the key.
+        package var keyPath: String {
+            get { self.underlying[5] }
+            set { self.underlying[5] = newValue }
+        }
+        /// The path of a file with only the certificate chain.
+        package var certificateChainPath: String {
+            get { self.underlying[6] }
+            set { self.underlying[6] = newValue }
+        }
+        /// Values that are passed to the signer unchecked.
+        package var userAnnotations: [String: String] {
+            get { self.underlying[map: 7] }
+            set { self.underlying[map: 7] = newValue }
+        }
+    }
+
     /// One observation about the state of a Pod.
     ///
     /// k8s.io.api.core.v1.PodCondition
     package struct PodCondition: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 796) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 831) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// What the condition is about. There is at most one condition of each type.
@@ -4467,13 +4704,18 @@ extension CoreV1 {
             get { self.underlying[6] }
             set { self.underlying[6] = newValue }
         }
+        /// The generation of the pod that this condition describes.
+        package var observedGeneration: Int64 {
+            get { self.underlying[7] }
+            set { self.underlying[7] = newValue }
+        }
     }
 
     /// Changes to the pod's resolver.
     ///
     /// k8s.io.api.core.v1.PodDNSConfig
     package struct PodDNSConfig: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 797) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 832) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Servers to ask, after those that dnsPolicy gives. At most 3 in all.
@@ -4497,7 +4739,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PodDNSConfigOption
     package struct PodDNSConfigOption: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 798) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 833) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The option's name, such as ndots.
@@ -4516,7 +4758,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PodExecOptions
     package struct PodExecOptions: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 799) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 834) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Whether what the client sends goes to the command's standard input. The default is false.
@@ -4551,11 +4793,30 @@ extension CoreV1 {
         }
     }
 
+    /// The ResourceClaim that provides a pod's extended resources.
+    ///
+    /// k8s.io.api.core.v1.PodExtendedResourceClaimStatus
+    package struct PodExtendedResourceClaimStatus: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 835) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        /// The claim's request for each container and resource.
+        package var requestMappings: [CoreV1.ContainerExtendedResourceRequest] {
+            get { self.underlying[list: 1] }
+            set { self.underlying[list: 1] = newValue }
+        }
+        /// The name of the claim, in the pod's namespace.
+        package var resourceClaimName: String {
+            get { self.underlying[2] }
+            set { self.underlying[2] = newValue }
+        }
+    }
+
     /// One address of a pod.
     ///
     /// k8s.io.api.core.v1.PodIP
     package struct PodIP: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 800) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 836) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The address.
@@ -4569,7 +4830,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PodList
     package struct PodList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 801) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 837) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -4586,7 +4847,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.PodLogOptions
     package struct PodLogOptions: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 802) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 838) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var container: String {
@@ -4635,7 +4896,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PodOS
     package struct PodOS: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 803) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 839) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// linux or windows.
@@ -4649,7 +4910,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PodPortForwardOptions
     package struct PodPortForwardOptions: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 804) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 840) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The ports, needed where forwarding runs over WebSockets.
@@ -4663,7 +4924,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PodProxyOptions
     package struct PodProxyOptions: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 805) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 841) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The path in the pod that is asked for.
@@ -4677,7 +4938,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PodReadinessGate
     package struct PodReadinessGate: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 806) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 842) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The type of the condition, which somebody outside the pod sets to True.
@@ -4691,7 +4952,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PodResourceClaim
     package struct PodResourceClaim: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 807) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 843) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// A name for it within the pod. A DNS label.
@@ -4715,7 +4976,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PodResourceClaimStatus
     package struct PodResourceClaimStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 808) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 844) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Its name within the pod.
@@ -4734,7 +4995,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PodSchedulingGate
     package struct PodSchedulingGate: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 809) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 845) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Its name. Who set it takes it off.
@@ -4744,11 +5005,25 @@ extension CoreV1 {
         }
     }
 
+    /// A reference to a group of pods that are scheduled together.
+    ///
+    /// k8s.io.api.core.v1.PodSchedulingGroup
+    package struct PodSchedulingGroup: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 846) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        /// The name of a PodGroup in the pod's namespace.
+        package var podGroupName: String? {
+            get { self.underlying[optional: 1] }
+            set { self.underlying[optional: 1] = newValue }
+        }
+    }
+
     /// Rights and limits for all containers of a pod. A container's own go before them.
     ///
     /// k8s.io.api.core.v1.PodSecurityContext
     package struct PodSecurityContext: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 810) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 847) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The SELinux label of all containers. The runtime chooses one when not set.
@@ -4821,7 +5096,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.PodSignature
     package struct PodSignature: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 811) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 848) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var podController: MetaV1.OwnerReference? {
@@ -4834,7 +5109,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PodSpec
     package struct PodSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 812) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 849) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The volumes that containers can mount.
@@ -5041,13 +5316,24 @@ extension CoreV1 {
             get { self.underlying[optional: 40] }
             set { self.underlying[optional: 40] = newValue }
         }
+        /// The host name that the containers see, of at most 64 bytes. It does not change the pod's DNS records, and
+        /// excludes `hostNetwork` and `setHostnameAsFQDN`.
+        package var hostnameOverride: String? {
+            get { self.underlying[optional: 41] }
+            set { self.underlying[optional: 41] = newValue }
+        }
+        /// The group of pods with which this one is scheduled.
+        package var schedulingGroup: CoreV1.PodSchedulingGroup? {
+            get { self.underlying[optional: 43] }
+            set { self.underlying[optional: 43] = newValue }
+        }
     }
 
     /// How a pod and its containers are.
     ///
     /// k8s.io.api.core.v1.PodStatus
     package struct PodStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 813) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 850) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Pending, Running, Succeeded (all containers ended well), Failed or Unknown.
@@ -5131,11 +5417,36 @@ extension CoreV1 {
             get { self.underlying[list: 16] }
             set { self.underlying[list: 16] = newValue }
         }
+        /// The generation of the pod that this status describes.
+        package var observedGeneration: Int64 {
+            get { self.underlying[17] }
+            set { self.underlying[17] = newValue }
+        }
+        /// The ResourceClaim that the scheduler made for extended resources that DRA provides.
+        package var extendedResourceClaimStatus: CoreV1.PodExtendedResourceClaimStatus? {
+            get { self.underlying[optional: 18] }
+            set { self.underlying[optional: 18] = newValue }
+        }
+        /// The requests that the node has set aside for the whole pod.
+        package var allocatedResources: [String: Resource.Quantity] {
+            get { self.underlying[map: 19] }
+            set { self.underlying[map: 19] = newValue }
+        }
+        /// The requests and limits that are in force for the whole pod.
+        package var resources: CoreV1.ResourceRequirements? {
+            get { self.underlying[optional: 20] }
+            set { self.underlying[optional: 20] = newValue }
+        }
+        /// The node's own resources, such as CPU, that the pod got through ResourceClaims.
+        package var nodeAllocatableResourceClaimStatuses: [CoreV1.NodeAllocatableResourceClaimStatus] {
+            get { self.underlying[list: 21] }
+            set { self.underlying[list: 21] = newValue }
+        }
     }
 
     /// k8s.io.api.core.v1.PodStatusResult
     package struct PodStatusResult: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 814) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 851) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -5154,7 +5465,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PodTemplate
     package struct PodTemplate: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 815) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 852) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -5173,7 +5484,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PodTemplateList
     package struct PodTemplateList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 816) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 853) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -5192,7 +5503,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PodTemplateSpec
     package struct PodTemplateSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 817) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 854) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Labels and annotations of the pods.
@@ -5211,7 +5522,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PortStatus
     package struct PortStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 818) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 855) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The number of the port.
@@ -5235,7 +5546,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PortworxVolumeSource
     package struct PortworxVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 819) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 856) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The identifier of the volume.
@@ -5258,7 +5569,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.Preconditions
     package struct Preconditions: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 820) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 857) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var uid: String? {
@@ -5269,7 +5580,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.PreferAvoidPodsEntry
     package struct PreferAvoidPodsEntry: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 821) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 858) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var podSignature: CoreV1.PodSignature {
@@ -5294,7 +5605,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PreferredSchedulingTerm
     package struct PreferredSchedulingTerm: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 822) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 859) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// How much the wish counts, 1 to 100.
@@ -5313,7 +5624,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.Probe
     package struct Probe: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 823) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 860) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The check. Just one member is set.
@@ -5357,7 +5668,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ProbeHandler
     package struct ProbeHandler: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 824) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 861) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Run a command in the container. It succeeds with exit status 0.
@@ -5386,7 +5697,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ProjectedVolumeSource
     package struct ProjectedVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 825) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 862) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The sources. No two may write to the same path.
@@ -5406,7 +5717,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.QuobyteVolumeSource
     package struct QuobyteVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 826) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 863) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The addresses of the registry, as HOST:PORT, parted by commas.
@@ -5445,7 +5756,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.RBDPersistentVolumeSource
     package struct RBDPersistentVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 827) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 864) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The addresses of Ceph's monitors.
@@ -5495,7 +5806,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.RBDVolumeSource
     package struct RBDVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 828) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 865) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The addresses of Ceph's monitors.
@@ -5543,7 +5854,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.RangeAllocation
     package struct RangeAllocation: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 829) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 866) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -5565,7 +5876,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ReplicationController
     package struct ReplicationController: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 830) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 867) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -5589,7 +5900,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ReplicationControllerCondition
     package struct ReplicationControllerCondition: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 831) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 868) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// What the condition is about. There is at most one condition of each type.
@@ -5623,7 +5934,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ReplicationControllerList
     package struct ReplicationControllerList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 832) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 869) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -5642,7 +5953,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ReplicationControllerSpec
     package struct ReplicationControllerSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 833) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 870) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// How many pods are wanted. 1 by default.
@@ -5672,7 +5983,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ReplicationControllerStatus
     package struct ReplicationControllerStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 834) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 871) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Pods that the selector matches.
@@ -5711,7 +6022,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ResourceClaim
     package struct ResourceClaim: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 835) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 872) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The claim's name in the pod's resourceClaims.
@@ -5730,7 +6041,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ResourceFieldSelector
     package struct ResourceFieldSelector: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 836) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 873) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The container. In a volume it must be set; for a variable it is the container itself by default.
@@ -5754,7 +6065,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ResourceHealth
     package struct ResourceHealth: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 837) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 874) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The identifier of the device.
@@ -5767,13 +6078,18 @@ extension CoreV1 {
             get { CoreV1.ResourceHealthStatus(rawValue: self.underlying[2]) }
             set { self.underlying[2] = newValue.rawValue }
         }
+        /// The driver's explanation of the health.
+        package var message: String? {
+            get { self.underlying[optional: 6] }
+            set { self.underlying[optional: 6] = newValue }
+        }
     }
 
     /// A limit on what a namespace may use in all.
     ///
     /// k8s.io.api.core.v1.ResourceQuota
     package struct ResourceQuota: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 838) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 875) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -5797,7 +6113,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ResourceQuotaList
     package struct ResourceQuotaList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 839) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 876) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -5816,7 +6132,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ResourceQuotaSpec
     package struct ResourceQuotaSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 840) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 877) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The limits, by resource or by number of objects, such as requests.cpu or count/deployments.apps.
@@ -5841,7 +6157,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ResourceQuotaStatus
     package struct ResourceQuotaStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 841) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 878) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The limits in force.
@@ -5860,7 +6176,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ResourceRequirements
     package struct ResourceRequirements: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 842) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 879) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The most that the container may use, by resource. Beyond it, CPU is throttled, and for memory a process is
@@ -5885,7 +6201,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ResourceStatus
     package struct ResourceStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 843) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 880) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The resource or claim.
@@ -5904,7 +6220,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.SELinuxOptions
     package struct SELinuxOptions: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 844) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 881) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// This part of the label.
@@ -5933,7 +6249,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ScaleIOPersistentVolumeSource
     package struct ScaleIOPersistentVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 845) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 882) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The address of the gateway.
@@ -5992,7 +6308,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ScaleIOVolumeSource
     package struct ScaleIOVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 846) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 883) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The address of the gateway.
@@ -6051,7 +6367,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ScopeSelector
     package struct ScopeSelector: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 847) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 884) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The requirements.
@@ -6065,7 +6381,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ScopedResourceSelectorRequirement
     package struct ScopedResourceSelectorRequirement: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 848) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 885) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The scope.
@@ -6089,7 +6405,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.SeccompProfile
     package struct SeccompProfile: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 849) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 886) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// RuntimeDefault is the runtime's own profile, Localhost a file of the node, Unconfined no limit.
@@ -6109,7 +6425,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.Secret
     package struct Secret: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 850) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 887) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -6144,7 +6460,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.SecretEnvSource
     package struct SecretEnvSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 851) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 888) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Which object of the pod's namespace is meant.
@@ -6163,7 +6479,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.SecretKeySelector
     package struct SecretKeySelector: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 852) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 889) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Which object of the pod's namespace is meant.
@@ -6187,7 +6503,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.SecretList
     package struct SecretList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 853) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 890) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -6206,7 +6522,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.SecretProjection
     package struct SecretProjection: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 854) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 891) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Which object of the pod's namespace is meant.
@@ -6230,7 +6546,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.SecretReference
     package struct SecretReference: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 855) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 892) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The Secret's name.
@@ -6249,7 +6565,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.SecretVolumeSource
     package struct SecretVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 856) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 893) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The Secret, in the pod's namespace.
@@ -6279,7 +6595,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.SecurityContext
     package struct SecurityContext: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 857) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 894) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Changes to the Linux capabilities that the runtime gives.
@@ -6347,7 +6663,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.SerializedReference
     package struct SerializedReference: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 858) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 895) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var reference: CoreV1.ObjectReference {
@@ -6360,7 +6676,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.Service
     package struct Service: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 859) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 896) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -6384,7 +6700,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ServiceAccount
     package struct ServiceAccount: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 860) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 897) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -6414,7 +6730,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ServiceAccountList
     package struct ServiceAccountList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 861) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 898) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -6433,7 +6749,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ServiceAccountTokenProjection
     package struct ServiceAccountTokenProjection: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 862) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 899) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Who the token is for. The API server by default.
@@ -6457,7 +6773,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ServiceList
     package struct ServiceList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 863) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 900) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -6476,7 +6792,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ServicePort
     package struct ServicePort: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 864) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 901) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The port's name, unique within the Service. It can be left out when there is just one.
@@ -6516,7 +6832,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ServiceProxyOptions
     package struct ServiceProxyOptions: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 865) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 902) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The path below the service that is asked for; one of its endpoints answers.
@@ -6530,7 +6846,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ServiceSpec
     package struct ServiceSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 866) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 903) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The ports of the Service.
@@ -6643,7 +6959,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ServiceStatus
     package struct ServiceStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 867) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 904) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The state of the load balancer.
@@ -6662,7 +6978,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.SessionAffinityConfig
     package struct SessionAffinityConfig: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 868) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 905) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// For the affinity ClientIP.
@@ -6676,7 +6992,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.SleepAction
     package struct SleepAction: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 869) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 906) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// How many seconds.
@@ -6690,7 +7006,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.StorageOSPersistentVolumeSource
     package struct StorageOSPersistentVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 870) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 907) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The name of the volume.
@@ -6725,7 +7041,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.StorageOSVolumeSource
     package struct StorageOSVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 871) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 908) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The name of the volume.
@@ -6760,7 +7076,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.Sysctl
     package struct Sysctl: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 872) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 909) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The setting's name, such as net.ipv4.ip_local_port_range.
@@ -6779,7 +7095,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.TCPSocketAction
     package struct TCPSocketAction: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 873) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 910) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The port: a number, or the name of a port of the container.
@@ -6798,7 +7114,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.Taint
     package struct Taint: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 874) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 911) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The taint's key.
@@ -6827,7 +7143,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.Toleration
     package struct Toleration: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 875) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 912) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The taint's key. Empty, with operator Exists, tolerates every taint.
@@ -6861,7 +7177,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.TopologySelectorLabelRequirement
     package struct TopologySelectorLabelRequirement: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 876) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 913) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The label's key.
@@ -6880,7 +7196,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.TopologySelectorTerm
     package struct TopologySelectorTerm: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 877) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 914) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The requirements.
@@ -6894,7 +7210,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.TopologySpreadConstraint
     package struct TopologySpreadConstraint: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 878) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 915) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// By how many pods places may differ. At least 1.
@@ -6944,7 +7260,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.TypedLocalObjectReference
     package struct TypedLocalObjectReference: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 879) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 916) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's group. The core group when not set.
@@ -6968,7 +7284,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.TypedObjectReference
     package struct TypedObjectReference: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 880) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 917) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's group. The core group when not set.
@@ -6997,7 +7313,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.Volume
     package struct Volume: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 881) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 918) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The volume's name, unique within the pod. A DNS label.
@@ -7016,7 +7332,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.VolumeDevice
     package struct VolumeDevice: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 882) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 919) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The claim's volume in the pod.
@@ -7035,7 +7351,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.VolumeMount
     package struct VolumeMount: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 883) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 920) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The volume's name.
@@ -7080,7 +7396,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.VolumeMountStatus
     package struct VolumeMountStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 884) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 921) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The volume's name.
@@ -7103,13 +7419,18 @@ extension CoreV1 {
             get { self.underlying[optional: 4].map(CoreV1.RecursiveReadOnlyMode.init(rawValue:)) }
             set { self.underlying[optional: 4] = newValue?.rawValue }
         }
+        /// Details that depend on the type of the volume.
+        package var volumeStatus: CoreV1.VolumeStatus? {
+            get { self.underlying[optional: 5] }
+            set { self.underlying[optional: 5] = newValue }
+        }
     }
 
     /// The nodes that can reach a volume.
     ///
     /// k8s.io.api.core.v1.VolumeNodeAffinity
     package struct VolumeNodeAffinity: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 885) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 922) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// What the node's labels must be.
@@ -7123,7 +7444,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.VolumeProjection
     package struct VolumeProjection: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 886) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 923) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Entries of a Secret.
@@ -7151,13 +7472,18 @@ extension CoreV1 {
             get { self.underlying[optional: 5] }
             set { self.underlying[optional: 5] = newValue }
         }
+        /// A private key and a certificate for the pod, which the kubelet renews.
+        package var podCertificate: CoreV1.PodCertificateProjection? {
+            get { self.underlying[optional: 6] }
+            set { self.underlying[optional: 6] = newValue }
+        }
     }
 
     /// How much storage a claim wants.
     ///
     /// k8s.io.api.core.v1.VolumeResourceRequirements
     package struct VolumeResourceRequirements: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 887) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 924) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The most that the volume may hold, by resource.
@@ -7176,7 +7502,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.VolumeSource
     package struct VolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 888) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 925) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// A file or directory of the node.
@@ -7331,11 +7657,25 @@ extension CoreV1 {
         }
     }
 
+    /// The state of a mounted volume, by its type.
+    ///
+    /// k8s.io.api.core.v1.VolumeStatus
+    package struct VolumeStatus: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 926) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        /// Set for an image volume.
+        package var image: CoreV1.ImageVolumeStatus? {
+            get { self.underlying[optional: 1] }
+            set { self.underlying[optional: 1] = newValue }
+        }
+    }
+
     /// A disk of vSphere.
     ///
     /// k8s.io.api.core.v1.VsphereVirtualDiskVolumeSource
     package struct VsphereVirtualDiskVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 889) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 927) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The path of the disk.
@@ -7365,7 +7705,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.WeightedPodAffinityTerm
     package struct WeightedPodAffinityTerm: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 890) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 928) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// How much the wish counts, 1 to 100.
@@ -7384,7 +7724,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.WindowsSecurityContextOptions
     package struct WindowsSecurityContextOptions: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 891) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 929) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The name of the credential specification to use.

@@ -16,7 +16,7 @@ extension DiscoveryV1 {
     ///
     /// k8s.io.api.discovery.v1.Endpoint
     package struct Endpoint: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1019) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1061) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The endpoint's addresses; they are taken for the same. Only the first is used.
@@ -65,7 +65,7 @@ extension DiscoveryV1 {
     ///
     /// k8s.io.api.discovery.v1.EndpointConditions
     package struct EndpointConditions: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1020) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1062) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Whether it can take traffic. Not so while it ends, unless the Service publishes addresses that are not
@@ -90,7 +90,7 @@ extension DiscoveryV1 {
     ///
     /// k8s.io.api.discovery.v1.EndpointHints
     package struct EndpointHints: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1021) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1063) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The zones.
@@ -98,13 +98,18 @@ extension DiscoveryV1 {
             get { self.underlying[list: 1] }
             set { self.underlying[list: 1] = newValue }
         }
+        /// The nodes whose traffic should prefer this endpoint. At most 8.
+        package var forNodes: [DiscoveryV1.ForNode] {
+            get { self.underlying[list: 2] }
+            set { self.underlying[list: 2] = newValue }
+        }
     }
 
     /// A port of the endpoints.
     ///
     /// k8s.io.api.discovery.v1.EndpointPort
     package struct EndpointPort: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1022) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1064) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The port's name. It is that of the Service's port.
@@ -133,7 +138,7 @@ extension DiscoveryV1 {
     ///
     /// k8s.io.api.discovery.v1.EndpointSlice
     package struct EndpointSlice: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1023) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1065) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -162,7 +167,7 @@ extension DiscoveryV1 {
     ///
     /// k8s.io.api.discovery.v1.EndpointSliceList
     package struct EndpointSliceList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1024) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1066) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -177,11 +182,25 @@ extension DiscoveryV1 {
         }
     }
 
+    /// A node that should use an endpoint.
+    ///
+    /// k8s.io.api.discovery.v1.ForNode
+    package struct ForNode: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1067) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        /// The node's name.
+        package var name: String {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+    }
+
     /// A zone.
     ///
     /// k8s.io.api.discovery.v1.ForZone
     package struct ForZone: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1025) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1068) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The zone's name.

@@ -26,7 +26,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.HTTPIngressPath
     package struct HTTPIngressPath: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1058) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1101) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The path. It begins with a slash.
@@ -51,7 +51,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.HTTPIngressRuleValue
     package struct HTTPIngressRuleValue: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1059) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1102) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The paths. The longest that fits counts.
@@ -61,11 +61,63 @@ extension NetworkingV1 {
         }
     }
 
+    /// The record that an IP address is in use, as for a Service. Its name is the address in canonical form.
+    ///
+    /// k8s.io.api.networking.v1.IPAddress
+    package struct IPAddress: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1103) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        /// The object's name, namespace, labels, annotations and what the server keeps about it.
+        package var metadata: MetaV1.ObjectMeta {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+        /// The holder of the address.
+        package var spec: NetworkingV1.IPAddressSpec {
+            get { self.underlying[2] }
+            set { self.underlying[2] = newValue }
+        }
+    }
+
+    /// A list of IPAddress objects.
+    ///
+    /// k8s.io.api.networking.v1.IPAddressList
+    package struct IPAddressList: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1104) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        /// The version of the list, and where a further page of it begins.
+        package var metadata: MetaV1.ListMeta {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+        /// The objects of the list.
+        package var items: [NetworkingV1.IPAddress] {
+            get { self.underlying[list: 2] }
+            set { self.underlying[list: 2] = newValue }
+        }
+    }
+
+    /// The settings of an IPAddress.
+    ///
+    /// k8s.io.api.networking.v1.IPAddressSpec
+    package struct IPAddressSpec: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1105) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        /// The object that holds the address. It cannot be changed.
+        package var parentRef: NetworkingV1.ParentReference? {
+            get { self.underlying[optional: 1] }
+            set { self.underlying[optional: 1] = newValue }
+        }
+    }
+
     /// A range of addresses.
     ///
     /// k8s.io.api.networking.v1.IPBlock
     package struct IPBlock: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1060) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1106) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The range, in CIDR form.
@@ -84,7 +136,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.Ingress
     package struct Ingress: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1061) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1107) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -108,7 +160,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.IngressBackend
     package struct IngressBackend: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1062) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1108) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Any object of the same namespace that the controller knows.
@@ -127,7 +179,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.IngressClass
     package struct IngressClass: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1063) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1109) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -146,7 +198,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.IngressClassList
     package struct IngressClassList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1064) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1110) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -165,7 +217,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.IngressClassParametersReference
     package struct IngressClassParametersReference: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1065) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1111) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's group. The core group when not set.
@@ -199,7 +251,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.IngressClassSpec
     package struct IngressClassSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1066) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1112) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The name of the controller, such as example.com/ingress. It cannot be changed.
@@ -218,7 +270,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.IngressList
     package struct IngressList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1067) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1113) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -237,7 +289,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.IngressLoadBalancerIngress
     package struct IngressLoadBalancerIngress: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1068) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1114) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The address, where the load balancer has one.
@@ -261,7 +313,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.IngressLoadBalancerStatus
     package struct IngressLoadBalancerStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1069) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1115) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The ways to it.
@@ -275,7 +327,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.IngressPortStatus
     package struct IngressPortStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1070) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1116) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The number of the port.
@@ -299,7 +351,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.IngressRule
     package struct IngressRule: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1071) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1117) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The host's name; *. at its beginning stands for one label. All hosts when not set.
@@ -318,7 +370,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.IngressRuleValue
     package struct IngressRuleValue: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1072) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1118) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// By path.
@@ -332,7 +384,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.IngressServiceBackend
     package struct IngressServiceBackend: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1073) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1119) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The Service's name.
@@ -351,7 +403,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.IngressSpec
     package struct IngressSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1074) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1120) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Where requests go that no rule fits.
@@ -380,7 +432,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.IngressStatus
     package struct IngressStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1075) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1121) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The ways from outside.
@@ -394,7 +446,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.IngressTLS
     package struct IngressTLS: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1076) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1122) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The names that the certificate is for.
@@ -413,7 +465,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.NetworkPolicy
     package struct NetworkPolicy: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1077) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1123) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -432,7 +484,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.NetworkPolicyEgressRule
     package struct NetworkPolicyEgressRule: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1078) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1124) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The ports of the others. All when empty.
@@ -451,7 +503,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.NetworkPolicyIngressRule
     package struct NetworkPolicyIngressRule: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1079) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1125) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The ports of the selected pods. All when empty.
@@ -470,7 +522,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.NetworkPolicyList
     package struct NetworkPolicyList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1080) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1126) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -489,7 +541,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.NetworkPolicyPeer
     package struct NetworkPolicyPeer: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1081) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1127) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Pods, by their labels, in the same namespace or in those of namespaceSelector.
@@ -513,7 +565,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.NetworkPolicyPort
     package struct NetworkPolicyPort: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1082) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1128) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// TCP, the default, UDP or SCTP.
@@ -537,7 +589,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.NetworkPolicySpec
     package struct NetworkPolicySpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1083) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1129) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The pods, by their labels. An empty selector means all of the namespace.
@@ -562,11 +614,40 @@ extension NetworkingV1 {
         }
     }
 
+    /// A reference to the holder of an IP address.
+    ///
+    /// k8s.io.api.networking.v1.ParentReference
+    package struct ParentReference: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1130) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        /// The holder's API group.
+        package var group: String {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+        /// The holder's resource, such as `services`.
+        package var resource: String {
+            get { self.underlying[2] }
+            set { self.underlying[2] = newValue }
+        }
+        /// The holder's namespace.
+        package var namespace: String {
+            get { self.underlying[3] }
+            set { self.underlying[3] = newValue }
+        }
+        /// The holder's name.
+        package var name: String {
+            get { self.underlying[4] }
+            set { self.underlying[4] = newValue }
+        }
+    }
+
     /// A port of a Service, by name or number.
     ///
     /// k8s.io.api.networking.v1.ServiceBackendPort
     package struct ServiceBackendPort: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1084) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1131) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The port's name.
@@ -578,6 +659,77 @@ extension NetworkingV1 {
         package var number: Int32 {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
+        }
+    }
+
+    /// A range from which Services get their cluster IPs.
+    ///
+    /// k8s.io.api.networking.v1.ServiceCIDR
+    package struct ServiceCIDR: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1132) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        /// The object's name, namespace, labels, annotations and what the server keeps about it.
+        package var metadata: MetaV1.ObjectMeta {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+        /// The range.
+        package var spec: NetworkingV1.ServiceCIDRSpec {
+            get { self.underlying[2] }
+            set { self.underlying[2] = newValue }
+        }
+        /// Whether the range can be used.
+        package var status: NetworkingV1.ServiceCIDRStatus {
+            get { self.underlying[3] }
+            set { self.underlying[3] = newValue }
+        }
+    }
+
+    /// A list of ServiceCIDR objects.
+    ///
+    /// k8s.io.api.networking.v1.ServiceCIDRList
+    package struct ServiceCIDRList: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1133) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        /// The version of the list, and where a further page of it begins.
+        package var metadata: MetaV1.ListMeta {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+        /// The objects of the list.
+        package var items: [NetworkingV1.ServiceCIDR] {
+            get { self.underlying[list: 2] }
+            set { self.underlying[list: 2] = newValue }
+        }
+    }
+
+    /// The settings of a ServiceCIDR.
+    ///
+    /// k8s.io.api.networking.v1.ServiceCIDRSpec
+    package struct ServiceCIDRSpec: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1134) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        /// One CIDR, or one of each IP family. An entry cannot be changed.
+        package var cidrs: [String] {
+            get { self.underlying[list: 1] }
+            set { self.underlying[list: 1] = newValue }
+        }
+    }
+
+    /// The state of a ServiceCIDR.
+    ///
+    /// k8s.io.api.networking.v1.ServiceCIDRStatus
+    package struct ServiceCIDRStatus: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1135) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        /// The condition Ready is false while a deleted range waits for its addresses to be released.
+        package var conditions: [MetaV1.Condition] {
+            get { self.underlying[list: 1] }
+            set { self.underlying[list: 1] = newValue }
         }
     }
 

@@ -9,7 +9,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.AllocatedDeviceStatus
     package struct AllocatedDeviceStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1106) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1201) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The name of the device's driver.
@@ -33,14 +33,19 @@ extension ResourceV1beta1 {
             set { self.underlying[list: 4] = newValue }
         }
         /// Data in the driver's own form.
-        package var data: APIRuntime.RawExtension {
-            get { self.underlying[5] }
-            set { self.underlying[5] = newValue }
+        package var data: APIRuntime.RawExtension? {
+            get { self.underlying[optional: 5] }
+            set { self.underlying[optional: 5] = newValue }
         }
         /// The addresses of a network device.
         package var networkData: ResourceV1beta1.NetworkDeviceData? {
             get { self.underlying[optional: 6] }
             set { self.underlying[optional: 6] = newValue }
+        }
+        /// The share that is meant, if several allocations share the device.
+        package var shareID: String? {
+            get { self.underlying[optional: 7] }
+            set { self.underlying[optional: 7] = newValue }
         }
     }
 
@@ -48,7 +53,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.AllocationResult
     package struct AllocationResult: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1107) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1202) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The devices and their configuration.
@@ -61,13 +66,18 @@ extension ResourceV1beta1 {
             get { self.underlying[optional: 3] }
             set { self.underlying[optional: 3] = newValue }
         }
+        /// The time of the allocation, from which the wait for binding conditions is counted.
+        package var allocationTimestamp: MetaV1.Time? {
+            get { self.underlying[optional: 5] }
+            set { self.underlying[optional: 5] = newValue }
+        }
     }
 
     /// The properties of a device. A name without a domain is in the domain of the driver.
     ///
     /// k8s.io.api.resource.v1beta1.BasicDevice
     package struct BasicDevice: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1108) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1203) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The attributes, by name. At most 32, with the capacities.
@@ -80,13 +90,63 @@ extension ResourceV1beta1 {
             get { self.underlying[map: 2] }
             set { self.underlying[map: 2] = newValue }
         }
+        /// What the device takes from the pool's counter sets while it is allocated.
+        package var consumesCounters: [ResourceV1beta1.DeviceCounterConsumption] {
+            get { self.underlying[list: 3] }
+            set { self.underlying[list: 3] = newValue }
+        }
+        /// The only node that reaches the device. It needs `perDeviceNodeSelection`.
+        package var nodeName: String? {
+            get { self.underlying[optional: 4] }
+            set { self.underlying[optional: 4] = newValue }
+        }
+        /// The nodes that reach the device, as one term. It needs `perDeviceNodeSelection`.
+        package var nodeSelector: CoreV1.NodeSelector? {
+            get { self.underlying[optional: 5] }
+            set { self.underlying[optional: 5] = newValue }
+        }
+        /// True if every node reaches the device. It needs `perDeviceNodeSelection`.
+        package var allNodes: Bool? {
+            get { self.underlying[optional: 6] }
+            set { self.underlying[optional: 6] = newValue }
+        }
+        /// The driver's taints, which keep away the claims that do not tolerate them.
+        package var taints: [ResourceV1beta1.DeviceTaint] {
+            get { self.underlying[list: 7] }
+            set { self.underlying[list: 7] = newValue }
+        }
+        /// True if an allocation of the device holds only for the node that it was made for.
+        package var bindsToNode: Bool? {
+            get { self.underlying[optional: 8] }
+            set { self.underlying[optional: 8] = newValue }
+        }
+        /// Up to 4 conditions of the device's status, all of which must be true before a pod is bound.
+        package var bindingConditions: [String] {
+            get { self.underlying[list: 9] }
+            set { self.underlying[list: 9] = newValue }
+        }
+        /// Up to 4 conditions of the device's status, any of which makes the scheduler give up the allocation.
+        package var bindingFailureConditions: [String] {
+            get { self.underlying[list: 10] }
+            set { self.underlying[list: 10] = newValue }
+        }
+        /// True if several requests can share the device, each with a part of its capacity.
+        package var allowMultipleAllocations: Bool? {
+            get { self.underlying[optional: 11] }
+            set { self.underlying[optional: 11] = newValue }
+        }
+        /// The node's own resources, such as CPU, that an allocation of the device takes.
+        package var nodeAllocatableResourceMappings: [String: ResourceV1beta1.NodeAllocatableResourceMapping] {
+            get { self.underlying[map: 12] }
+            set { self.underlying[map: 12] = newValue }
+        }
     }
 
     /// A CEL expression that selects devices.
     ///
     /// k8s.io.api.resource.v1beta1.CELDeviceSelector
     package struct CELDeviceSelector: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1109) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1204) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// True of a fitting `device`, which has a `driver`, and `attributes` and `capacity` by domain and name.
@@ -96,11 +156,107 @@ extension ResourceV1beta1 {
         }
     }
 
+    /// The amounts in which a shared device's capacity is handed out.
+    ///
+    /// k8s.io.api.resource.v1beta1.CapacityRequestPolicy
+    package struct CapacityRequestPolicy: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1205) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        /// The amount for a request that names none.
+        package var `default`: Resource.Quantity? {
+            get { self.underlying[optional: 1] }
+            set { self.underlying[optional: 1] = newValue }
+        }
+        /// Up to 10 amounts in ascending order. A request is rounded up to the next one.
+        package var validValues: [Resource.Quantity] {
+            get { self.underlying[list: 3] }
+            set { self.underlying[list: 3] = newValue }
+        }
+        /// A range of amounts, instead of `validValues`.
+        package var validRange: ResourceV1beta1.CapacityRequestPolicyRange? {
+            get { self.underlying[optional: 4] }
+            set { self.underlying[optional: 4] = newValue }
+        }
+    }
+
+    /// The range of amounts that one allocation may take.
+    ///
+    /// k8s.io.api.resource.v1beta1.CapacityRequestPolicyRange
+    package struct CapacityRequestPolicyRange: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1206) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        /// The smallest amount. Smaller requests are raised to it.
+        package var min: Resource.Quantity? {
+            get { self.underlying[optional: 1] }
+            set { self.underlying[optional: 1] = newValue }
+        }
+        /// The largest amount. Larger requests do not fit the device.
+        package var max: Resource.Quantity? {
+            get { self.underlying[optional: 2] }
+            set { self.underlying[optional: 2] = newValue }
+        }
+        /// Requests are rounded up to `min` plus a multiple of this.
+        package var step: Resource.Quantity? {
+            get { self.underlying[optional: 3] }
+            set { self.underlying[optional: 3] = newValue }
+        }
+    }
+
+    /// The capacity that a request needs of each device.
+    ///
+    /// k8s.io.api.resource.v1beta1.CapacityRequirements
+    package struct CapacityRequirements: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1207) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        /// The amounts, by the capacity's name. They are taken from a shared device; any other device must have at
+        /// least as much.
+        package var requests: [String: Resource.Quantity] {
+            get { self.underlying[map: 1] }
+            set { self.underlying[map: 1] = newValue }
+        }
+    }
+
+    /// An amount that the partitions of a device share.
+    ///
+    /// k8s.io.api.resource.v1beta1.Counter
+    package struct Counter: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1208) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        /// The amount.
+        package var value: Resource.Quantity {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+    }
+
+    /// Amounts that several devices of a pool draw on, such as the memory of a GPU that can be partitioned.
+    ///
+    /// k8s.io.api.resource.v1beta1.CounterSet
+    package struct CounterSet: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1209) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        /// A DNS label that is unique in the pool.
+        package var name: String {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+        /// The available amounts, by name.
+        package var counters: [String: ResourceV1beta1.Counter] {
+            get { self.underlying[map: 2] }
+            set { self.underlying[map: 2] = newValue }
+        }
+    }
+
     /// A piece of hardware that can be allocated.
     ///
     /// k8s.io.api.resource.v1beta1.Device
     package struct Device: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1110) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1210) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// A DNS label that is unique in the pool.
@@ -119,13 +275,13 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.DeviceAllocationConfiguration
     package struct DeviceAllocationConfiguration: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1111) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1211) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// FromClass or FromClaim.
-        package var source: String {
-            get { self.underlying[1] }
-            set { self.underlying[1] = newValue }
+        package var source: ResourceV1.AllocationConfigSource {
+            get { ResourceV1.AllocationConfigSource(rawValue: self.underlying[1]) }
+            set { self.underlying[1] = newValue.rawValue }
         }
         /// The names of the requests that it applies to. All when empty.
         package var requests: [String] {
@@ -143,7 +299,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.DeviceAllocationResult
     package struct DeviceAllocationResult: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1112) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1212) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// One entry for each device.
@@ -162,7 +318,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.DeviceAttribute
     package struct DeviceAttribute: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1113) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1213) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// A number.
@@ -185,13 +341,33 @@ extension ResourceV1beta1 {
             get { self.underlying[optional: 5] }
             set { self.underlying[optional: 5] = newValue }
         }
+        /// A list of numbers.
+        package var ints: [Int64] {
+            get { self.underlying[list: 6] }
+            set { self.underlying[list: 6] = newValue }
+        }
+        /// A list of truth values.
+        package var bools: [Bool] {
+            get { self.underlying[list: 7] }
+            set { self.underlying[list: 7] = newValue }
+        }
+        /// A list of texts.
+        package var strings: [String] {
+            get { self.underlying[list: 8] }
+            set { self.underlying[list: 8] = newValue }
+        }
+        /// A list of semantic versions.
+        package var versions: [String] {
+            get { self.underlying[list: 9] }
+            set { self.underlying[list: 9] = newValue }
+        }
     }
 
     /// An amount that a device has.
     ///
     /// k8s.io.api.resource.v1beta1.DeviceCapacity
     package struct DeviceCapacity: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1114) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1214) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The amount.
@@ -199,13 +375,18 @@ extension ResourceV1beta1 {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
+        /// The amounts in which the capacity is handed out. It needs `allowMultipleAllocations`.
+        package var requestPolicy: ResourceV1beta1.CapacityRequestPolicy? {
+            get { self.underlying[optional: 2] }
+            set { self.underlying[optional: 2] = newValue }
+        }
     }
 
     /// The devices that a claim asks for.
     ///
     /// k8s.io.api.resource.v1beta1.DeviceClaim
     package struct DeviceClaim: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1115) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1215) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The requests, all of which must be met.
@@ -229,7 +410,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.DeviceClaimConfiguration
     package struct DeviceClaimConfiguration: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1116) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1216) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The names of the requests that it applies to. All when empty.
@@ -248,7 +429,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.DeviceClass
     package struct DeviceClass: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1117) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1217) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -267,7 +448,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.DeviceClassConfiguration
     package struct DeviceClassConfiguration: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1118) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1218) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The configuration itself.
@@ -281,7 +462,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.DeviceClassList
     package struct DeviceClassList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1119) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1219) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -300,7 +481,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.DeviceClassSpec
     package struct DeviceClassSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1120) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1220) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Selectors that a device must all meet.
@@ -313,13 +494,19 @@ extension ResourceV1beta1 {
             get { self.underlying[list: 2] }
             set { self.underlying[list: 2] = newValue }
         }
+        /// An extended resource, such as `example.com/gpu`, by which containers can ask for these devices without a
+        /// claim.
+        package var extendedResourceName: String? {
+            get { self.underlying[optional: 4] }
+            set { self.underlying[optional: 4] = newValue }
+        }
     }
 
     /// Configuration for a driver.
     ///
     /// k8s.io.api.resource.v1beta1.DeviceConfiguration
     package struct DeviceConfiguration: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1121) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1221) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Parameters in the driver's own form.
@@ -333,7 +520,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.DeviceConstraint
     package struct DeviceConstraint: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1122) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1222) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The names of the requests that it applies to. All when empty.
@@ -346,13 +533,37 @@ extension ResourceV1beta1 {
             get { self.underlying[optional: 2] }
             set { self.underlying[optional: 2] = newValue }
         }
+        /// An attribute, with its domain, whose value must differ between all the devices.
+        package var distinctAttribute: String? {
+            get { self.underlying[optional: 3] }
+            set { self.underlying[optional: 3] = newValue }
+        }
+    }
+
+    /// What a device takes from one counter set.
+    ///
+    /// k8s.io.api.resource.v1beta1.DeviceCounterConsumption
+    package struct DeviceCounterConsumption: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1223) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        /// The name of the set.
+        package var counterSet: String {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+        /// The amounts, by the counter's name.
+        package var counters: [String: ResourceV1beta1.Counter] {
+            get { self.underlying[map: 2] }
+            set { self.underlying[map: 2] = newValue }
+        }
     }
 
     /// A request for devices of one class.
     ///
     /// k8s.io.api.resource.v1beta1.DeviceRequest
     package struct DeviceRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1123) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1224) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// A DNS label by which containers, constraints and configuration refer to the request.
@@ -385,13 +596,28 @@ extension ResourceV1beta1 {
             get { self.underlying[optional: 6] }
             set { self.underlying[optional: 6] = newValue }
         }
+        /// Up to 8 alternatives in the order of preference. The first that can be filled is used.
+        package var firstAvailable: [ResourceV1beta1.DeviceSubRequest] {
+            get { self.underlying[list: 7] }
+            set { self.underlying[list: 7] = newValue }
+        }
+        /// The taints that the devices may have. At most 16.
+        package var tolerations: [ResourceV1beta1.DeviceToleration] {
+            get { self.underlying[list: 8] }
+            set { self.underlying[list: 8] = newValue }
+        }
+        /// The capacity that is needed of each device.
+        package var capacity: ResourceV1beta1.CapacityRequirements? {
+            get { self.underlying[optional: 9] }
+            set { self.underlying[optional: 9] = newValue }
+        }
     }
 
     /// A device that was allocated for a request.
     ///
     /// k8s.io.api.resource.v1beta1.DeviceRequestAllocationResult
     package struct DeviceRequestAllocationResult: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1124) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1225) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The name of the request.
@@ -419,13 +645,38 @@ extension ResourceV1beta1 {
             get { self.underlying[optional: 5] }
             set { self.underlying[optional: 5] = newValue }
         }
+        /// The request's tolerations at the time of the allocation.
+        package var tolerations: [ResourceV1beta1.DeviceToleration] {
+            get { self.underlying[list: 6] }
+            set { self.underlying[list: 6] = newValue }
+        }
+        /// The device's binding conditions at the time of the allocation.
+        package var bindingConditions: [String] {
+            get { self.underlying[list: 7] }
+            set { self.underlying[list: 7] = newValue }
+        }
+        /// The device's binding failure conditions at the time of the allocation.
+        package var bindingFailureConditions: [String] {
+            get { self.underlying[list: 8] }
+            set { self.underlying[list: 8] = newValue }
+        }
+        /// A UUID that tells this allocation from the others of a shared device.
+        package var shareID: String? {
+            get { self.underlying[optional: 9] }
+            set { self.underlying[optional: 9] = newValue }
+        }
+        /// The amounts that this allocation takes from a shared device, after rounding.
+        package var consumedCapacity: [String: Resource.Quantity] {
+            get { self.underlying[map: 10] }
+            set { self.underlying[map: 10] = newValue }
+        }
     }
 
     /// A condition on a device.
     ///
     /// k8s.io.api.resource.v1beta1.DeviceSelector
     package struct DeviceSelector: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1125) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1226) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The condition in CEL.
@@ -435,11 +686,118 @@ extension ResourceV1beta1 {
         }
     }
 
+    /// One alternative of a request.
+    ///
+    /// k8s.io.api.resource.v1beta1.DeviceSubRequest
+    package struct DeviceSubRequest: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1227) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        /// A DNS label. Constraints and configuration refer to the alternative as `REQUEST/NAME`.
+        package var name: String {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+        /// The DeviceClass.
+        package var deviceClassName: String {
+            get { self.underlying[2] }
+            set { self.underlying[2] = newValue }
+        }
+        /// Selectors that a device must meet beside the class's.
+        package var selectors: [ResourceV1beta1.DeviceSelector] {
+            get { self.underlying[list: 3] }
+            set { self.underlying[list: 3] = newValue }
+        }
+        /// ExactCount (the default), or All for every fitting device that the node reaches.
+        package var allocationMode: ResourceV1.DeviceAllocationMode {
+            get { ResourceV1.DeviceAllocationMode(rawValue: self.underlying[4]) }
+            set { self.underlying[4] = newValue.rawValue }
+        }
+        /// The number of devices for ExactCount. The default is 1.
+        package var count: Int64 {
+            get { self.underlying[5] }
+            set { self.underlying[5] = newValue }
+        }
+        /// The taints that the devices may have. At most 16.
+        package var tolerations: [ResourceV1beta1.DeviceToleration] {
+            get { self.underlying[list: 7] }
+            set { self.underlying[list: 7] = newValue }
+        }
+        /// The capacity that is needed of each device.
+        package var capacity: ResourceV1beta1.CapacityRequirements? {
+            get { self.underlying[optional: 8] }
+            set { self.underlying[optional: 8] = newValue }
+        }
+    }
+
+    /// A mark on a device that affects the claims that do not tolerate it.
+    ///
+    /// k8s.io.api.resource.v1beta1.DeviceTaint
+    package struct DeviceTaint: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1228) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        /// The key, in the form of a label's.
+        package var key: String {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+        /// The value, in the form of a label's.
+        package var value: String {
+            get { self.underlying[2] }
+            set { self.underlying[2] = newValue }
+        }
+        /// NoSchedule prevents new use, NoExecute also evicts the pods that use the device, and None only informs.
+        package var effect: ResourceV1.DeviceTaintEffect {
+            get { ResourceV1.DeviceTaintEffect(rawValue: self.underlying[3]) }
+            set { self.underlying[3] = newValue.rawValue }
+        }
+        /// The time from which `tolerationSeconds` is counted. The server fills it in.
+        package var timeAdded: MetaV1.Time? {
+            get { self.underlying[optional: 4] }
+            set { self.underlying[optional: 4] = newValue }
+        }
+    }
+
+    /// Permission to use devices with a matching taint.
+    ///
+    /// k8s.io.api.resource.v1beta1.DeviceToleration
+    package struct DeviceToleration: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1229) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        /// The taint's key. An empty key with the operator Exists matches all.
+        package var key: String {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+        /// Equal, the default, compares the value. Exists matches any value.
+        package var `operator`: ResourceV1.DeviceTolerationOperator {
+            get { ResourceV1.DeviceTolerationOperator(rawValue: self.underlying[2]) }
+            set { self.underlying[2] = newValue.rawValue }
+        }
+        /// The taint's value, for the operator Equal.
+        package var value: String {
+            get { self.underlying[3] }
+            set { self.underlying[3] = newValue }
+        }
+        /// The taint's effect. All effects match when it is empty.
+        package var effect: ResourceV1.DeviceTaintEffect {
+            get { ResourceV1.DeviceTaintEffect(rawValue: self.underlying[4]) }
+            set { self.underlying[4] = newValue.rawValue }
+        }
+        /// How long a NoExecute taint is tolerated. Forever when not set.
+        package var tolerationSeconds: Int64? {
+            get { self.underlying[optional: 5] }
+            set { self.underlying[optional: 5] = newValue }
+        }
+    }
+
     /// The addresses of a network device.
     ///
     /// k8s.io.api.resource.v1beta1.NetworkDeviceData
     package struct NetworkDeviceData: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1126) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1230) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The name of the interface.
@@ -459,11 +817,30 @@ extension ResourceV1beta1 {
         }
     }
 
+    /// How an allocated device counts as a resource of its node.
+    ///
+    /// k8s.io.api.resource.v1beta1.NodeAllocatableResourceMapping
+    package struct NodeAllocatableResourceMapping: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1231) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        /// The capacity whose consumed amount is counted. Devices are counted when it is not set.
+        package var capacityKey: String? {
+            get { self.underlying[optional: 1] }
+            set { self.underlying[optional: 1] = newValue }
+        }
+        /// The factor for that count. It is 1 when not set.
+        package var allocationMultiplier: Resource.Quantity? {
+            get { self.underlying[optional: 2] }
+            set { self.underlying[optional: 2] = newValue }
+        }
+    }
+
     /// Parameters in a driver's own form.
     ///
     /// k8s.io.api.resource.v1beta1.OpaqueDeviceConfiguration
     package struct OpaqueDeviceConfiguration: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1127) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1232) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The driver that they are for.
@@ -482,7 +859,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.ResourceClaim
     package struct ResourceClaim: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1128) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1233) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -506,7 +883,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.ResourceClaimConsumerReference
     package struct ResourceClaimConsumerReference: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1129) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1234) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Its API group; empty for the core group.
@@ -535,7 +912,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.ResourceClaimList
     package struct ResourceClaimList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1130) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1235) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -554,7 +931,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.ResourceClaimSpec
     package struct ResourceClaimSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1131) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1236) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The devices.
@@ -568,7 +945,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.ResourceClaimStatus
     package struct ResourceClaimStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1132) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1237) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Set once devices have been allocated.
@@ -592,7 +969,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.ResourceClaimTemplate
     package struct ResourceClaimTemplate: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1133) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1238) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -611,7 +988,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.ResourceClaimTemplateList
     package struct ResourceClaimTemplateList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1134) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1239) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -630,7 +1007,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.ResourceClaimTemplateSpec
     package struct ResourceClaimTemplateSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1135) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1240) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Their labels and annotations.
@@ -649,7 +1026,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.ResourcePool
     package struct ResourcePool: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1136) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1241) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// DNS names parted by slashes; often the name of a node. It cannot be changed.
@@ -673,7 +1050,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.ResourceSlice
     package struct ResourceSlice: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1137) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1242) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -692,7 +1069,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.ResourceSliceList
     package struct ResourceSliceList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1138) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1243) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -711,7 +1088,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.ResourceSliceSpec
     package struct ResourceSliceSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1139) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1244) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The name of the driver. It cannot be changed.
@@ -743,6 +1120,16 @@ extension ResourceV1beta1 {
         package var devices: [ResourceV1beta1.Device] {
             get { self.underlying[list: 6] }
             set { self.underlying[list: 6] = newValue }
+        }
+        /// True if each device says by itself which nodes reach it.
+        package var perDeviceNodeSelection: Bool? {
+            get { self.underlying[optional: 7] }
+            set { self.underlying[optional: 7] = newValue }
+        }
+        /// Counter sets for the devices of the pool. A slice has either these or devices.
+        package var sharedCounters: [ResourceV1beta1.CounterSet] {
+            get { self.underlying[list: 8] }
+            set { self.underlying[list: 8] = newValue }
         }
     }
 

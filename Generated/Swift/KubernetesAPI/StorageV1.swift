@@ -34,7 +34,7 @@ extension StorageV1 {
     ///
     /// k8s.io.api.storage.v1.CSIDriver
     package struct CSIDriver: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1142) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1296) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -53,7 +53,7 @@ extension StorageV1 {
     ///
     /// k8s.io.api.storage.v1.CSIDriverList
     package struct CSIDriverList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1143) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1297) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -72,7 +72,7 @@ extension StorageV1 {
     ///
     /// k8s.io.api.storage.v1.CSIDriverSpec
     package struct CSIDriverSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1144) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1298) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Whether volumes must be attached to a node before use. true by default. It cannot be changed.
@@ -116,13 +116,29 @@ extension StorageV1 {
             get { self.underlying[optional: 8] }
             set { self.underlying[optional: 8] = newValue }
         }
+        /// How often the kubelet asks the driver anew how many volumes the node can attach. At least 10; never when not
+        /// set.
+        package var nodeAllocatableUpdatePeriodSeconds: Int64? {
+            get { self.underlying[optional: 9] }
+            set { self.underlying[optional: 9] = newValue }
+        }
+        /// Passes the tokens of `tokenRequests` among the secrets of NodePublishVolume, and not in its volume context.
+        package var serviceAccountTokenInSecrets: Bool? {
+            get { self.underlying[optional: 10] }
+            set { self.underlying[optional: 10] = newValue }
+        }
+        /// Keeps pods with the driver's volumes off the nodes on which it is not registered.
+        package var preventPodSchedulingIfMissing: Bool? {
+            get { self.underlying[optional: 11] }
+            set { self.underlying[optional: 11] = newValue }
+        }
     }
 
     /// The CSI drivers on a node. Its name is the node's.
     ///
     /// k8s.io.api.storage.v1.CSINode
     package struct CSINode: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1145) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1299) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -141,7 +157,7 @@ extension StorageV1 {
     ///
     /// k8s.io.api.storage.v1.CSINodeDriver
     package struct CSINodeDriver: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1146) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1300) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The driver's name.
@@ -170,7 +186,7 @@ extension StorageV1 {
     ///
     /// k8s.io.api.storage.v1.CSINodeList
     package struct CSINodeList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1147) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1301) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -189,7 +205,7 @@ extension StorageV1 {
     ///
     /// k8s.io.api.storage.v1.CSINodeSpec
     package struct CSINodeSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1148) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1302) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The drivers.
@@ -203,7 +219,7 @@ extension StorageV1 {
     ///
     /// k8s.io.api.storage.v1.CSIStorageCapacity
     package struct CSIStorageCapacity: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1149) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1303) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -237,7 +253,7 @@ extension StorageV1 {
     ///
     /// k8s.io.api.storage.v1.CSIStorageCapacityList
     package struct CSIStorageCapacityList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1150) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1304) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -256,7 +272,7 @@ extension StorageV1 {
     ///
     /// k8s.io.api.storage.v1.StorageClass
     package struct StorageClass: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1151) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1305) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -306,7 +322,7 @@ extension StorageV1 {
     ///
     /// k8s.io.api.storage.v1.StorageClassList
     package struct StorageClassList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1152) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1306) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -325,7 +341,7 @@ extension StorageV1 {
     ///
     /// k8s.io.api.storage.v1.TokenRequest
     package struct TokenRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1153) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1307) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Who the token is for. The API server when empty.
@@ -344,7 +360,7 @@ extension StorageV1 {
     ///
     /// k8s.io.api.storage.v1.VolumeAttachment
     package struct VolumeAttachment: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1154) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1308) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -368,7 +384,7 @@ extension StorageV1 {
     ///
     /// k8s.io.api.storage.v1.VolumeAttachmentList
     package struct VolumeAttachmentList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1155) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1309) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -387,7 +403,7 @@ extension StorageV1 {
     ///
     /// k8s.io.api.storage.v1.VolumeAttachmentSource
     package struct VolumeAttachmentSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1156) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1310) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The name of a PersistentVolume.
@@ -406,7 +422,7 @@ extension StorageV1 {
     ///
     /// k8s.io.api.storage.v1.VolumeAttachmentSpec
     package struct VolumeAttachmentSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1157) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1311) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The driver that does it.
@@ -430,7 +446,7 @@ extension StorageV1 {
     ///
     /// k8s.io.api.storage.v1.VolumeAttachmentStatus
     package struct VolumeAttachmentStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1158) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1312) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Whether the volume is attached.
@@ -455,11 +471,55 @@ extension StorageV1 {
         }
     }
 
+    /// Settings of volumes that their CSI driver can change while they exist. A claim chooses a class by its name.
+    ///
+    /// k8s.io.api.storage.v1.VolumeAttributesClass
+    package struct VolumeAttributesClass: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1313) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        /// The object's name, namespace, labels, annotations and what the server keeps about it.
+        package var metadata: MetaV1.ObjectMeta {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+        /// The CSI driver that understands the parameters. It cannot be changed.
+        package var driverName: String {
+            get { self.underlying[2] }
+            set { self.underlying[2] = newValue }
+        }
+        /// The settings, in the driver's terms: at least one. They cannot be changed; a claim moves to another class
+        /// instead.
+        package var parameters: [String: String] {
+            get { self.underlying[map: 3] }
+            set { self.underlying[map: 3] = newValue }
+        }
+    }
+
+    /// A list of VolumeAttributesClass objects.
+    ///
+    /// k8s.io.api.storage.v1.VolumeAttributesClassList
+    package struct VolumeAttributesClassList: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1314) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        /// The version of the list, and where a further page of it begins.
+        package var metadata: MetaV1.ListMeta {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+        /// The objects of the list.
+        package var items: [StorageV1.VolumeAttributesClass] {
+            get { self.underlying[list: 2] }
+            set { self.underlying[list: 2] = newValue }
+        }
+    }
+
     /// Something that went wrong with a volume.
     ///
     /// k8s.io.api.storage.v1.VolumeError
     package struct VolumeError: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1159) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1315) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// When it did.
@@ -472,13 +532,18 @@ extension StorageV1 {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
+        /// The gRPC status code that the driver answered.
+        package var errorCode: Int32? {
+            get { self.underlying[optional: 3] }
+            set { self.underlying[optional: 3] = newValue }
+        }
     }
 
     /// How many volumes a node can take.
     ///
     /// k8s.io.api.storage.v1.VolumeNodeResources
     package struct VolumeNodeResources: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1160) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1316) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The number. No limit when not set.

@@ -9,7 +9,7 @@ extension StorageV1beta1 {
     ///
     /// k8s.io.api.storage.v1beta1.VolumeAttributesClass
     package struct VolumeAttributesClass: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1161) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1317) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -34,7 +34,7 @@ extension StorageV1beta1 {
     ///
     /// k8s.io.api.storage.v1beta1.VolumeAttributesClassList
     package struct VolumeAttributesClassList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1162) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1318) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.

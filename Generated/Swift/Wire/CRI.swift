@@ -76,6 +76,78 @@ extension CRI {
         package static let sctp = ProtocolValue(rawValue: 2)
     }
 
+    /// runtime.v1.Signal
+    package struct Signal: ProtobufEnum {
+        package var rawValue: Int32
+        package init(rawValue: Int32) { self.rawValue = rawValue }
+        package static let runtimeDefault = Signal(rawValue: 0)
+        package static let sigabrt = Signal(rawValue: 1)
+        package static let sigalrm = Signal(rawValue: 2)
+        package static let sigbus = Signal(rawValue: 3)
+        package static let sigchld = Signal(rawValue: 4)
+        package static let sigcld = Signal(rawValue: 5)
+        package static let sigcont = Signal(rawValue: 6)
+        package static let sigfpe = Signal(rawValue: 7)
+        package static let sighup = Signal(rawValue: 8)
+        package static let sigill = Signal(rawValue: 9)
+        package static let sigint = Signal(rawValue: 10)
+        package static let sigio = Signal(rawValue: 11)
+        package static let sigiot = Signal(rawValue: 12)
+        package static let sigkill = Signal(rawValue: 13)
+        package static let sigpipe = Signal(rawValue: 14)
+        package static let sigpoll = Signal(rawValue: 15)
+        package static let sigprof = Signal(rawValue: 16)
+        package static let sigpwr = Signal(rawValue: 17)
+        package static let sigquit = Signal(rawValue: 18)
+        package static let sigsegv = Signal(rawValue: 19)
+        package static let sigstkflt = Signal(rawValue: 20)
+        package static let sigstop = Signal(rawValue: 21)
+        package static let sigsys = Signal(rawValue: 22)
+        package static let sigterm = Signal(rawValue: 23)
+        package static let sigtrap = Signal(rawValue: 24)
+        package static let sigtstp = Signal(rawValue: 25)
+        package static let sigttin = Signal(rawValue: 26)
+        package static let sigttou = Signal(rawValue: 27)
+        package static let sigurg = Signal(rawValue: 28)
+        package static let sigusr1 = Signal(rawValue: 29)
+        package static let sigusr2 = Signal(rawValue: 30)
+        package static let sigvtalrm = Signal(rawValue: 31)
+        package static let sigwinch = Signal(rawValue: 32)
+        package static let sigxcpu = Signal(rawValue: 33)
+        package static let sigxfsz = Signal(rawValue: 34)
+        package static let sigrtmin = Signal(rawValue: 35)
+        package static let sigrtminplus1 = Signal(rawValue: 36)
+        package static let sigrtminplus2 = Signal(rawValue: 37)
+        package static let sigrtminplus3 = Signal(rawValue: 38)
+        package static let sigrtminplus4 = Signal(rawValue: 39)
+        package static let sigrtminplus5 = Signal(rawValue: 40)
+        package static let sigrtminplus6 = Signal(rawValue: 41)
+        package static let sigrtminplus7 = Signal(rawValue: 42)
+        package static let sigrtminplus8 = Signal(rawValue: 43)
+        package static let sigrtminplus9 = Signal(rawValue: 44)
+        package static let sigrtminplus10 = Signal(rawValue: 45)
+        package static let sigrtminplus11 = Signal(rawValue: 46)
+        package static let sigrtminplus12 = Signal(rawValue: 47)
+        package static let sigrtminplus13 = Signal(rawValue: 48)
+        package static let sigrtminplus14 = Signal(rawValue: 49)
+        package static let sigrtminplus15 = Signal(rawValue: 50)
+        package static let sigrtmaxminus14 = Signal(rawValue: 51)
+        package static let sigrtmaxminus13 = Signal(rawValue: 52)
+        package static let sigrtmaxminus12 = Signal(rawValue: 53)
+        package static let sigrtmaxminus11 = Signal(rawValue: 54)
+        package static let sigrtmaxminus10 = Signal(rawValue: 55)
+        package static let sigrtmaxminus9 = Signal(rawValue: 56)
+        package static let sigrtmaxminus8 = Signal(rawValue: 57)
+        package static let sigrtmaxminus7 = Signal(rawValue: 58)
+        package static let sigrtmaxminus6 = Signal(rawValue: 59)
+        package static let sigrtmaxminus5 = Signal(rawValue: 60)
+        package static let sigrtmaxminus4 = Signal(rawValue: 61)
+        package static let sigrtmaxminus3 = Signal(rawValue: 62)
+        package static let sigrtmaxminus2 = Signal(rawValue: 63)
+        package static let sigrtmaxminus1 = Signal(rawValue: 64)
+        package static let sigrtmax = Signal(rawValue: 65)
+    }
+
     /// runtime.v1.SupplementalGroupsPolicy
     package struct SupplementalGroupsPolicy: ProtobufEnum {
         package var rawValue: Int32
@@ -352,6 +424,10 @@ extension CRI {
             get { self.underlying[list: 17] }
             set { self.underlying[list: 17] = newValue }
         }
+        package var stopSignal: CRI.Signal {
+            get { self.underlying[18] }
+            set { self.underlying[18] = newValue }
+        }
     }
 
     /// runtime.v1.ContainerEventResponse
@@ -485,6 +561,10 @@ extension CRI {
             get { self.underlying[5] }
             set { self.underlying[5] = newValue }
         }
+        package var io: CRI.IoUsage {
+            get { self.underlying[6] }
+            set { self.underlying[6] = newValue }
+        }
     }
 
     /// runtime.v1.ContainerStatsFilter
@@ -605,6 +685,10 @@ extension CRI {
             get { self.underlying[18] }
             set { self.underlying[18] = newValue }
         }
+        package var stopSignal: CRI.Signal {
+            get { self.underlying[19] }
+            set { self.underlying[19] = newValue }
+        }
     }
 
     /// runtime.v1.ContainerStatusRequest
@@ -664,6 +748,10 @@ extension CRI {
         package var usageNanoCores: CRI.UInt64Value {
             get { self.underlying[3] }
             set { self.underlying[3] = newValue }
+        }
+        package var psi: CRI.PsiStats {
+            get { self.underlying[4] }
+            set { self.underlying[4] = newValue }
         }
     }
 
@@ -983,6 +1071,10 @@ extension CRI {
             get { self.underlying[19] }
             set { self.underlying[19] = newValue }
         }
+        package var imageRef: String {
+            get { self.underlying[20] }
+            set { self.underlying[20] = newValue }
+        }
     }
 
     /// runtime.v1.ImageStatusRequest
@@ -1026,16 +1118,31 @@ extension CRI {
         }
     }
 
+    /// runtime.v1.IoUsage
+    package struct IoUsage: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 212) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        package var timestamp: Int64 {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+        package var psi: CRI.PsiStats {
+            get { self.underlying[2] }
+            set { self.underlying[2] = newValue }
+        }
+    }
+
     /// runtime.v1.KeyValue
     package struct KeyValue: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 212) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 213) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var key: String {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
-        package var value: String {
+        package var value: [UInt8] {
             get { self.underlying[2] }
             set { self.underlying[2] = newValue }
         }
@@ -1043,7 +1150,7 @@ extension CRI {
 
     /// runtime.v1.LinuxContainerConfig
     package struct LinuxContainerConfig: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 213) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 214) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var resources: CRI.LinuxContainerResources {
@@ -1058,7 +1165,7 @@ extension CRI {
 
     /// runtime.v1.LinuxContainerResources
     package struct LinuxContainerResources: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 214) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 215) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var cpuPeriod: Int64 {
@@ -1105,7 +1212,7 @@ extension CRI {
 
     /// runtime.v1.LinuxContainerSecurityContext
     package struct LinuxContainerSecurityContext: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 215) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 216) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var capabilities: CRI.Capability {
@@ -1180,7 +1287,7 @@ extension CRI {
 
     /// runtime.v1.LinuxContainerUser
     package struct LinuxContainerUser: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 216) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 217) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var uid: Int64 {
@@ -1199,7 +1306,7 @@ extension CRI {
 
     /// runtime.v1.LinuxPodSandboxConfig
     package struct LinuxPodSandboxConfig: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 217) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 218) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var cgroupParent: String {
@@ -1226,7 +1333,7 @@ extension CRI {
 
     /// runtime.v1.LinuxPodSandboxStats
     package struct LinuxPodSandboxStats: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 218) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 219) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var cpu: CRI.CpuUsage {
@@ -1249,11 +1356,15 @@ extension CRI {
             get { self.underlying[list: 5] }
             set { self.underlying[list: 5] = newValue }
         }
+        package var io: CRI.IoUsage {
+            get { self.underlying[6] }
+            set { self.underlying[6] = newValue }
+        }
     }
 
     /// runtime.v1.LinuxPodSandboxStatus
     package struct LinuxPodSandboxStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 219) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 220) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var namespaces: CRI.Namespace {
@@ -1264,7 +1375,7 @@ extension CRI {
 
     /// runtime.v1.LinuxRuntimeConfiguration
     package struct LinuxRuntimeConfiguration: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 220) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 221) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var cgroupDriver: CRI.CgroupDriver {
@@ -1275,7 +1386,7 @@ extension CRI {
 
     /// runtime.v1.LinuxSandboxSecurityContext
     package struct LinuxSandboxSecurityContext: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 221) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 222) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var namespaceOptions: CRI.NamespaceOption {
@@ -1326,7 +1437,7 @@ extension CRI {
 
     /// runtime.v1.ListContainerStatsRequest
     package struct ListContainerStatsRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 222) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 223) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var filter: CRI.ContainerStatsFilter {
@@ -1337,7 +1448,7 @@ extension CRI {
 
     /// runtime.v1.ListContainerStatsResponse
     package struct ListContainerStatsResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 223) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 224) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var stats: [CRI.ContainerStats] {
@@ -1348,7 +1459,7 @@ extension CRI {
 
     /// runtime.v1.ListContainersRequest
     package struct ListContainersRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 224) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 225) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var filter: CRI.ContainerFilter {
@@ -1359,7 +1470,7 @@ extension CRI {
 
     /// runtime.v1.ListContainersResponse
     package struct ListContainersResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 225) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 226) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var containers: [CRI.Container] {
@@ -1370,7 +1481,7 @@ extension CRI {
 
     /// runtime.v1.ListImagesRequest
     package struct ListImagesRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 226) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 227) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var filter: CRI.ImageFilter {
@@ -1381,7 +1492,7 @@ extension CRI {
 
     /// runtime.v1.ListImagesResponse
     package struct ListImagesResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 227) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 228) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var images: [CRI.Image] {
@@ -1392,14 +1503,14 @@ extension CRI {
 
     /// runtime.v1.ListMetricDescriptorsRequest
     package struct ListMetricDescriptorsRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 228) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 229) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }
 
     /// runtime.v1.ListMetricDescriptorsResponse
     package struct ListMetricDescriptorsResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 229) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 230) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var descriptors: [CRI.MetricDescriptor] {
@@ -1410,14 +1521,14 @@ extension CRI {
 
     /// runtime.v1.ListPodSandboxMetricsRequest
     package struct ListPodSandboxMetricsRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 230) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 231) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }
 
     /// runtime.v1.ListPodSandboxMetricsResponse
     package struct ListPodSandboxMetricsResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 231) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 232) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var podMetrics: [CRI.PodSandboxMetrics] {
@@ -1428,7 +1539,7 @@ extension CRI {
 
     /// runtime.v1.ListPodSandboxRequest
     package struct ListPodSandboxRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 232) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 233) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var filter: CRI.PodSandboxFilter {
@@ -1439,7 +1550,7 @@ extension CRI {
 
     /// runtime.v1.ListPodSandboxResponse
     package struct ListPodSandboxResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 233) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 234) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var items: [CRI.PodSandbox] {
@@ -1450,7 +1561,7 @@ extension CRI {
 
     /// runtime.v1.ListPodSandboxStatsRequest
     package struct ListPodSandboxStatsRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 234) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 235) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var filter: CRI.PodSandboxStatsFilter {
@@ -1461,7 +1572,7 @@ extension CRI {
 
     /// runtime.v1.ListPodSandboxStatsResponse
     package struct ListPodSandboxStatsResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 235) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 236) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var stats: [CRI.PodSandboxStats] {
@@ -1472,7 +1583,7 @@ extension CRI {
 
     /// runtime.v1.MemoryUsage
     package struct MemoryUsage: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 236) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 237) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var timestamp: Int64 {
@@ -1503,11 +1614,15 @@ extension CRI {
             get { self.underlying[7] }
             set { self.underlying[7] = newValue }
         }
+        package var psi: CRI.PsiStats {
+            get { self.underlying[8] }
+            set { self.underlying[8] = newValue }
+        }
     }
 
     /// runtime.v1.Metric
     package struct Metric: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 237) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 238) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {
@@ -1534,7 +1649,7 @@ extension CRI {
 
     /// runtime.v1.MetricDescriptor
     package struct MetricDescriptor: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 238) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 239) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {
@@ -1553,7 +1668,7 @@ extension CRI {
 
     /// runtime.v1.Mount
     package struct Mount: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 239) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 240) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var containerPath: String {
@@ -1592,11 +1707,15 @@ extension CRI {
             get { self.underlying[9] }
             set { self.underlying[9] = newValue }
         }
+        package var imageSubPath: String {
+            get { self.underlying[10] }
+            set { self.underlying[10] = newValue }
+        }
     }
 
     /// runtime.v1.Namespace
     package struct Namespace: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 240) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 241) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var options: CRI.NamespaceOption {
@@ -1607,7 +1726,7 @@ extension CRI {
 
     /// runtime.v1.NamespaceOption
     package struct NamespaceOption: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 241) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 242) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var network: CRI.NamespaceMode {
@@ -1634,7 +1753,7 @@ extension CRI {
 
     /// runtime.v1.NetworkConfig
     package struct NetworkConfig: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 242) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 243) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var podCidr: String {
@@ -1645,7 +1764,7 @@ extension CRI {
 
     /// runtime.v1.NetworkInterfaceUsage
     package struct NetworkInterfaceUsage: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 243) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 244) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {
@@ -1672,7 +1791,7 @@ extension CRI {
 
     /// runtime.v1.NetworkUsage
     package struct NetworkUsage: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 244) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 245) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var timestamp: Int64 {
@@ -1691,7 +1810,7 @@ extension CRI {
 
     /// runtime.v1.PodIP
     package struct PodIP: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 245) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 246) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var ip: String {
@@ -1702,7 +1821,7 @@ extension CRI {
 
     /// runtime.v1.PodSandbox
     package struct PodSandbox: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 246) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 247) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var id: String {
@@ -1737,7 +1856,7 @@ extension CRI {
 
     /// runtime.v1.PodSandboxAttributes
     package struct PodSandboxAttributes: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 247) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 248) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var id: String {
@@ -1760,7 +1879,7 @@ extension CRI {
 
     /// runtime.v1.PodSandboxConfig
     package struct PodSandboxConfig: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 248) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 249) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: CRI.PodSandboxMetadata {
@@ -1803,7 +1922,7 @@ extension CRI {
 
     /// runtime.v1.PodSandboxFilter
     package struct PodSandboxFilter: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 249) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 250) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var id: String {
@@ -1822,7 +1941,7 @@ extension CRI {
 
     /// runtime.v1.PodSandboxMetadata
     package struct PodSandboxMetadata: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 250) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 251) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {
@@ -1845,7 +1964,7 @@ extension CRI {
 
     /// runtime.v1.PodSandboxMetrics
     package struct PodSandboxMetrics: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 251) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 252) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var podSandboxId: String {
@@ -1864,7 +1983,7 @@ extension CRI {
 
     /// runtime.v1.PodSandboxNetworkStatus
     package struct PodSandboxNetworkStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 252) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 253) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var ip: String {
@@ -1879,7 +1998,7 @@ extension CRI {
 
     /// runtime.v1.PodSandboxStateValue
     package struct PodSandboxStateValue: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 253) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 254) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var state: CRI.PodSandboxState {
@@ -1890,7 +2009,7 @@ extension CRI {
 
     /// runtime.v1.PodSandboxStats
     package struct PodSandboxStats: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 254) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 255) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var attributes: CRI.PodSandboxAttributes {
@@ -1909,7 +2028,7 @@ extension CRI {
 
     /// runtime.v1.PodSandboxStatsFilter
     package struct PodSandboxStatsFilter: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 255) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 256) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var id: String {
@@ -1924,7 +2043,7 @@ extension CRI {
 
     /// runtime.v1.PodSandboxStatsRequest
     package struct PodSandboxStatsRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 256) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 257) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var podSandboxId: String {
@@ -1935,7 +2054,7 @@ extension CRI {
 
     /// runtime.v1.PodSandboxStatsResponse
     package struct PodSandboxStatsResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 257) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 258) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var stats: CRI.PodSandboxStats {
@@ -1946,7 +2065,7 @@ extension CRI {
 
     /// runtime.v1.PodSandboxStatus
     package struct PodSandboxStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 258) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 259) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var id: String {
@@ -1989,7 +2108,7 @@ extension CRI {
 
     /// runtime.v1.PodSandboxStatusRequest
     package struct PodSandboxStatusRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 259) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 260) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var podSandboxId: String {
@@ -2004,7 +2123,7 @@ extension CRI {
 
     /// runtime.v1.PodSandboxStatusResponse
     package struct PodSandboxStatusResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 260) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 261) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var status: CRI.PodSandboxStatus {
@@ -2027,7 +2146,7 @@ extension CRI {
 
     /// runtime.v1.PortForwardRequest
     package struct PortForwardRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 261) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 262) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var podSandboxId: String {
@@ -2042,7 +2161,7 @@ extension CRI {
 
     /// runtime.v1.PortForwardResponse
     package struct PortForwardResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 262) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 263) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var url: String {
@@ -2053,7 +2172,7 @@ extension CRI {
 
     /// runtime.v1.PortMapping
     package struct PortMapping: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 263) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 264) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var `protocol`: CRI.ProtocolValue {
@@ -2076,7 +2195,7 @@ extension CRI {
 
     /// runtime.v1.ProcessUsage
     package struct ProcessUsage: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 264) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 265) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var timestamp: Int64 {
@@ -2089,9 +2208,47 @@ extension CRI {
         }
     }
 
+    /// runtime.v1.PsiData
+    package struct PsiData: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 266) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        package var total: UInt64 {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+        package var avg10: Double {
+            get { self.underlying[2] }
+            set { self.underlying[2] = newValue }
+        }
+        package var avg60: Double {
+            get { self.underlying[3] }
+            set { self.underlying[3] = newValue }
+        }
+        package var avg300: Double {
+            get { self.underlying[4] }
+            set { self.underlying[4] = newValue }
+        }
+    }
+
+    /// runtime.v1.PsiStats
+    package struct PsiStats: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 267) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        package var full: CRI.PsiData {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+        package var some: CRI.PsiData {
+            get { self.underlying[2] }
+            set { self.underlying[2] = newValue }
+        }
+    }
+
     /// runtime.v1.PullImageRequest
     package struct PullImageRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 265) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 268) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var image: CRI.ImageSpec {
@@ -2110,7 +2267,7 @@ extension CRI {
 
     /// runtime.v1.PullImageResponse
     package struct PullImageResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 266) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 269) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var imageRef: String {
@@ -2121,7 +2278,7 @@ extension CRI {
 
     /// runtime.v1.RemoveContainerRequest
     package struct RemoveContainerRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 267) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 270) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var containerId: String {
@@ -2132,14 +2289,14 @@ extension CRI {
 
     /// runtime.v1.RemoveContainerResponse
     package struct RemoveContainerResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 268) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 271) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }
 
     /// runtime.v1.RemoveImageRequest
     package struct RemoveImageRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 269) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 272) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var image: CRI.ImageSpec {
@@ -2150,14 +2307,14 @@ extension CRI {
 
     /// runtime.v1.RemoveImageResponse
     package struct RemoveImageResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 270) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 273) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }
 
     /// runtime.v1.RemovePodSandboxRequest
     package struct RemovePodSandboxRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 271) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 274) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var podSandboxId: String {
@@ -2168,14 +2325,14 @@ extension CRI {
 
     /// runtime.v1.RemovePodSandboxResponse
     package struct RemovePodSandboxResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 272) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 275) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }
 
     /// runtime.v1.ReopenContainerLogRequest
     package struct ReopenContainerLogRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 273) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 276) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var containerId: String {
@@ -2186,14 +2343,14 @@ extension CRI {
 
     /// runtime.v1.ReopenContainerLogResponse
     package struct ReopenContainerLogResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 274) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 277) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }
 
     /// runtime.v1.RunPodSandboxRequest
     package struct RunPodSandboxRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 275) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 278) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var config: CRI.PodSandboxConfig {
@@ -2208,7 +2365,7 @@ extension CRI {
 
     /// runtime.v1.RunPodSandboxResponse
     package struct RunPodSandboxResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 276) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 279) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var podSandboxId: String {
@@ -2219,7 +2376,7 @@ extension CRI {
 
     /// runtime.v1.RuntimeCondition
     package struct RuntimeCondition: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 277) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 280) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var type: String {
@@ -2242,7 +2399,7 @@ extension CRI {
 
     /// runtime.v1.RuntimeConfig
     package struct RuntimeConfig: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 278) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 281) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var networkConfig: CRI.NetworkConfig {
@@ -2253,14 +2410,14 @@ extension CRI {
 
     /// runtime.v1.RuntimeConfigRequest
     package struct RuntimeConfigRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 279) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 282) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }
 
     /// runtime.v1.RuntimeConfigResponse
     package struct RuntimeConfigResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 280) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 283) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var linux: CRI.LinuxRuntimeConfiguration {
@@ -2271,18 +2428,22 @@ extension CRI {
 
     /// runtime.v1.RuntimeFeatures
     package struct RuntimeFeatures: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 281) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 284) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var supplementalGroupsPolicy: Bool {
             get { self.underlying[1] }
             set { self.underlying[1] = newValue }
         }
+        package var userNamespacesHostNetwork: Bool {
+            get { self.underlying[2] }
+            set { self.underlying[2] = newValue }
+        }
     }
 
     /// runtime.v1.RuntimeHandler
     package struct RuntimeHandler: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 282) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 285) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {
@@ -2297,7 +2458,7 @@ extension CRI {
 
     /// runtime.v1.RuntimeHandlerFeatures
     package struct RuntimeHandlerFeatures: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 283) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 286) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var recursiveReadOnlyMounts: Bool {
@@ -2312,7 +2473,7 @@ extension CRI {
 
     /// runtime.v1.RuntimeStatus
     package struct RuntimeStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 284) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 287) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var conditions: [CRI.RuntimeCondition] {
@@ -2323,7 +2484,7 @@ extension CRI {
 
     /// runtime.v1.SELinuxOption
     package struct SELinuxOption: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 285) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 288) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var user: String {
@@ -2346,7 +2507,7 @@ extension CRI {
 
     /// runtime.v1.SecurityProfile
     package struct SecurityProfile: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 286) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 289) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var profileType: CRI.SecurityProfile.ProfileType {
@@ -2370,7 +2531,7 @@ extension CRI {
 
     /// runtime.v1.StartContainerRequest
     package struct StartContainerRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 287) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 290) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var containerId: String {
@@ -2381,14 +2542,14 @@ extension CRI {
 
     /// runtime.v1.StartContainerResponse
     package struct StartContainerResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 288) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 291) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }
 
     /// runtime.v1.StatusRequest
     package struct StatusRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 289) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 292) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var verbose: Bool {
@@ -2399,7 +2560,7 @@ extension CRI {
 
     /// runtime.v1.StatusResponse
     package struct StatusResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 290) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 293) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var status: CRI.RuntimeStatus {
@@ -2422,7 +2583,7 @@ extension CRI {
 
     /// runtime.v1.StopContainerRequest
     package struct StopContainerRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 291) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 294) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var containerId: String {
@@ -2437,14 +2598,14 @@ extension CRI {
 
     /// runtime.v1.StopContainerResponse
     package struct StopContainerResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 292) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 295) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }
 
     /// runtime.v1.StopPodSandboxRequest
     package struct StopPodSandboxRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 293) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 296) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var podSandboxId: String {
@@ -2455,14 +2616,142 @@ extension CRI {
 
     /// runtime.v1.StopPodSandboxResponse
     package struct StopPodSandboxResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 294) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 297) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }
 
+    /// runtime.v1.StreamContainerStatsRequest
+    package struct StreamContainerStatsRequest: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 298) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        package var filter: CRI.ContainerStatsFilter {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+    }
+
+    /// runtime.v1.StreamContainerStatsResponse
+    package struct StreamContainerStatsResponse: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 299) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        package var containerStats: [CRI.ContainerStats] {
+            get { self.underlying[list: 1] }
+            set { self.underlying[list: 1] = newValue }
+        }
+    }
+
+    /// runtime.v1.StreamContainersRequest
+    package struct StreamContainersRequest: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 300) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        package var filter: CRI.ContainerFilter {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+    }
+
+    /// runtime.v1.StreamContainersResponse
+    package struct StreamContainersResponse: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 301) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        package var containers: [CRI.Container] {
+            get { self.underlying[list: 1] }
+            set { self.underlying[list: 1] = newValue }
+        }
+    }
+
+    /// runtime.v1.StreamImagesRequest
+    package struct StreamImagesRequest: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 302) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        package var filter: CRI.ImageFilter {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+    }
+
+    /// runtime.v1.StreamImagesResponse
+    package struct StreamImagesResponse: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 303) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        package var images: [CRI.Image] {
+            get { self.underlying[list: 1] }
+            set { self.underlying[list: 1] = newValue }
+        }
+    }
+
+    /// runtime.v1.StreamPodSandboxMetricsRequest
+    package struct StreamPodSandboxMetricsRequest: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 304) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+    }
+
+    /// runtime.v1.StreamPodSandboxMetricsResponse
+    package struct StreamPodSandboxMetricsResponse: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 305) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        package var podSandboxMetrics: [CRI.PodSandboxMetrics] {
+            get { self.underlying[list: 1] }
+            set { self.underlying[list: 1] = newValue }
+        }
+    }
+
+    /// runtime.v1.StreamPodSandboxStatsRequest
+    package struct StreamPodSandboxStatsRequest: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 306) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        package var filter: CRI.PodSandboxStatsFilter {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+    }
+
+    /// runtime.v1.StreamPodSandboxStatsResponse
+    package struct StreamPodSandboxStatsResponse: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 307) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        package var podSandboxStats: [CRI.PodSandboxStats] {
+            get { self.underlying[list: 1] }
+            set { self.underlying[list: 1] = newValue }
+        }
+    }
+
+    /// runtime.v1.StreamPodSandboxesRequest
+    package struct StreamPodSandboxesRequest: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 308) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        package var filter: CRI.PodSandboxFilter {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+    }
+
+    /// runtime.v1.StreamPodSandboxesResponse
+    package struct StreamPodSandboxesResponse: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 309) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        package var podSandboxes: [CRI.PodSandbox] {
+            get { self.underlying[list: 1] }
+            set { self.underlying[list: 1] = newValue }
+        }
+    }
+
     /// runtime.v1.SwapUsage
     package struct SwapUsage: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 295) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 310) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var timestamp: Int64 {
@@ -2481,7 +2770,7 @@ extension CRI {
 
     /// runtime.v1.UInt64Value
     package struct UInt64Value: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 296) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 311) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var value: UInt64 {
@@ -2492,7 +2781,7 @@ extension CRI {
 
     /// runtime.v1.UpdateContainerResourcesRequest
     package struct UpdateContainerResourcesRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 297) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 312) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var containerId: String {
@@ -2515,14 +2804,40 @@ extension CRI {
 
     /// runtime.v1.UpdateContainerResourcesResponse
     package struct UpdateContainerResourcesResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 298) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 313) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+    }
+
+    /// runtime.v1.UpdatePodSandboxResourcesRequest
+    package struct UpdatePodSandboxResourcesRequest: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 314) }
+        package var underlying: Message
+        package init(underlying: Message) { self.underlying = underlying }
+        package var podSandboxId: String {
+            get { self.underlying[1] }
+            set { self.underlying[1] = newValue }
+        }
+        package var overhead: CRI.LinuxContainerResources {
+            get { self.underlying[2] }
+            set { self.underlying[2] = newValue }
+        }
+        package var resources: CRI.LinuxContainerResources {
+            get { self.underlying[3] }
+            set { self.underlying[3] = newValue }
+        }
+    }
+
+    /// runtime.v1.UpdatePodSandboxResourcesResponse
+    package struct UpdatePodSandboxResourcesResponse: TypedMessage {
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 315) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }
 
     /// runtime.v1.UpdateRuntimeConfigRequest
     package struct UpdateRuntimeConfigRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 299) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 316) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var runtimeConfig: CRI.RuntimeConfig {
@@ -2533,14 +2848,14 @@ extension CRI {
 
     /// runtime.v1.UpdateRuntimeConfigResponse
     package struct UpdateRuntimeConfigResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 300) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 317) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }
 
     /// runtime.v1.UserNamespace
     package struct UserNamespace: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 301) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 318) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var mode: CRI.NamespaceMode {
@@ -2559,7 +2874,7 @@ extension CRI {
 
     /// runtime.v1.VersionRequest
     package struct VersionRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 302) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 319) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var version: String {
@@ -2570,7 +2885,7 @@ extension CRI {
 
     /// runtime.v1.VersionResponse
     package struct VersionResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 303) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 320) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var version: String {
@@ -2593,7 +2908,7 @@ extension CRI {
 
     /// runtime.v1.WindowsContainerConfig
     package struct WindowsContainerConfig: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 304) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 321) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var resources: CRI.WindowsContainerResources {
@@ -2608,7 +2923,7 @@ extension CRI {
 
     /// runtime.v1.WindowsContainerResources
     package struct WindowsContainerResources: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 305) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 322) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var cpuShares: Int64 {
@@ -2639,7 +2954,7 @@ extension CRI {
 
     /// runtime.v1.WindowsContainerSecurityContext
     package struct WindowsContainerSecurityContext: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 306) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 323) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var runAsUsername: String {
@@ -2658,7 +2973,7 @@ extension CRI {
 
     /// runtime.v1.WindowsContainerStats
     package struct WindowsContainerStats: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 307) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 324) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var attributes: CRI.ContainerAttributes {
@@ -2681,7 +2996,7 @@ extension CRI {
 
     /// runtime.v1.WindowsCpuGroupAffinity
     package struct WindowsCpuGroupAffinity: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 308) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 325) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var cpuMask: UInt64 {
@@ -2696,7 +3011,7 @@ extension CRI {
 
     /// runtime.v1.WindowsCpuUsage
     package struct WindowsCpuUsage: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 309) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 326) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var timestamp: Int64 {
@@ -2715,7 +3030,7 @@ extension CRI {
 
     /// runtime.v1.WindowsFilesystemUsage
     package struct WindowsFilesystemUsage: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 310) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 327) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var timestamp: Int64 {
@@ -2734,7 +3049,7 @@ extension CRI {
 
     /// runtime.v1.WindowsMemoryUsage
     package struct WindowsMemoryUsage: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 311) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 328) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var timestamp: Int64 {
@@ -2761,7 +3076,7 @@ extension CRI {
 
     /// runtime.v1.WindowsNamespaceOption
     package struct WindowsNamespaceOption: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 312) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 329) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var network: CRI.NamespaceMode {
@@ -2772,7 +3087,7 @@ extension CRI {
 
     /// runtime.v1.WindowsNetworkInterfaceUsage
     package struct WindowsNetworkInterfaceUsage: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 313) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 330) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {
@@ -2799,7 +3114,7 @@ extension CRI {
 
     /// runtime.v1.WindowsNetworkUsage
     package struct WindowsNetworkUsage: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 314) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 331) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var timestamp: Int64 {
@@ -2818,7 +3133,7 @@ extension CRI {
 
     /// runtime.v1.WindowsPodSandboxConfig
     package struct WindowsPodSandboxConfig: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 315) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 332) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var securityContext: CRI.WindowsSandboxSecurityContext {
@@ -2829,7 +3144,7 @@ extension CRI {
 
     /// runtime.v1.WindowsPodSandboxStats
     package struct WindowsPodSandboxStats: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 316) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 333) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var cpu: CRI.WindowsCpuUsage {
@@ -2856,7 +3171,7 @@ extension CRI {
 
     /// runtime.v1.WindowsProcessUsage
     package struct WindowsProcessUsage: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 317) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 334) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var timestamp: Int64 {
@@ -2871,7 +3186,7 @@ extension CRI {
 
     /// runtime.v1.WindowsSandboxSecurityContext
     package struct WindowsSandboxSecurityContext: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 318) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 335) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var runAsUsername: String {
@@ -2909,6 +3224,9 @@ extension CRI {
         package static let removeImage = RPCMethod<CRI.RemoveImageRequest, CRI.RemoveImageResponse>(
             service: "runtime.v1.ImageService", name: "RemoveImage",
             clientStreaming: false, serverStreaming: false)
+        package static let streamImages = RPCMethod<CRI.StreamImagesRequest, CRI.StreamImagesResponse>(
+            service: "runtime.v1.ImageService", name: "StreamImages",
+            clientStreaming: false, serverStreaming: true)
     }
 
     /// The methods of runtime.v1.RuntimeService.
@@ -2991,8 +3309,26 @@ extension CRI {
         package static let stopPodSandbox = RPCMethod<CRI.StopPodSandboxRequest, CRI.StopPodSandboxResponse>(
             service: "runtime.v1.RuntimeService", name: "StopPodSandbox",
             clientStreaming: false, serverStreaming: false)
+        package static let streamContainerStats = RPCMethod<CRI.StreamContainerStatsRequest, CRI.StreamContainerStatsResponse>(
+            service: "runtime.v1.RuntimeService", name: "StreamContainerStats",
+            clientStreaming: false, serverStreaming: true)
+        package static let streamContainers = RPCMethod<CRI.StreamContainersRequest, CRI.StreamContainersResponse>(
+            service: "runtime.v1.RuntimeService", name: "StreamContainers",
+            clientStreaming: false, serverStreaming: true)
+        package static let streamPodSandboxMetrics = RPCMethod<CRI.StreamPodSandboxMetricsRequest, CRI.StreamPodSandboxMetricsResponse>(
+            service: "runtime.v1.RuntimeService", name: "StreamPodSandboxMetrics",
+            clientStreaming: false, serverStreaming: true)
+        package static let streamPodSandboxStats = RPCMethod<CRI.StreamPodSandboxStatsRequest, CRI.StreamPodSandboxStatsResponse>(
+            service: "runtime.v1.RuntimeService", name: "StreamPodSandboxStats",
+            clientStreaming: false, serverStreaming: true)
+        package static let streamPodSandboxes = RPCMethod<CRI.StreamPodSandboxesRequest, CRI.StreamPodSandboxesResponse>(
+            service: "runtime.v1.RuntimeService", name: "StreamPodSandboxes",
+            clientStreaming: false, serverStreaming: true)
         package static let updateContainerResources = RPCMethod<CRI.UpdateContainerResourcesRequest, CRI.UpdateContainerResourcesResponse>(
             service: "runtime.v1.RuntimeService", name: "UpdateContainerResources",
+            clientStreaming: false, serverStreaming: false)
+        package static let updatePodSandboxResources = RPCMethod<CRI.UpdatePodSandboxResourcesRequest, CRI.UpdatePodSandboxResourcesResponse>(
+            service: "runtime.v1.RuntimeService", name: "UpdatePodSandboxResources",
             clientStreaming: false, serverStreaming: false)
         package static let updateRuntimeConfig = RPCMethod<CRI.UpdateRuntimeConfigRequest, CRI.UpdateRuntimeConfigResponse>(
             service: "runtime.v1.RuntimeService", name: "UpdateRuntimeConfig",

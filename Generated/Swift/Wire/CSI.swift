@@ -6,7 +6,7 @@ package enum CSI {}
 extension CSI {
     /// csi.v1.VolumeCapability
     package struct VolumeCapability: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 319) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 336) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// One of the first two.
@@ -25,14 +25,14 @@ extension CSI {
 
         /// csi.v1.VolumeCapability.BlockVolume
         package struct BlockVolume: TypedMessage {
-            package static var schema: MessageSchema { MessageSchema(tableIndex: 320) }
+            package static var schema: MessageSchema { MessageSchema(tableIndex: 337) }
             package var underlying: Message
             package init(underlying: Message) { self.underlying = underlying }
         }
 
         /// csi.v1.VolumeCapability.MountVolume
         package struct MountVolume: TypedMessage {
-            package static var schema: MessageSchema { MessageSchema(tableIndex: 321) }
+            package static var schema: MessageSchema { MessageSchema(tableIndex: 338) }
             package var underlying: Message
             package init(underlying: Message) { self.underlying = underlying }
             package var fsType: String {
@@ -52,7 +52,7 @@ extension CSI {
 
         /// csi.v1.VolumeCapability.AccessMode
         package struct AccessMode: TypedMessage {
-            package static var schema: MessageSchema { MessageSchema(tableIndex: 322) }
+            package static var schema: MessageSchema { MessageSchema(tableIndex: 339) }
             package var underlying: Message
             package init(underlying: Message) { self.underlying = underlying }
             package var mode: CSI.VolumeCapability.AccessMode.Mode {
@@ -78,7 +78,7 @@ extension CSI {
 
     /// csi.v1.NodeStageVolumeRequest
     package struct NodeStageVolumeRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 323) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 340) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var volumeId: String {
@@ -109,14 +109,14 @@ extension CSI {
 
     /// csi.v1.NodeStageVolumeResponse
     package struct NodeStageVolumeResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 324) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 341) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }
 
     /// csi.v1.NodeUnstageVolumeRequest
     package struct NodeUnstageVolumeRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 325) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 342) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var volumeId: String {
@@ -131,14 +131,14 @@ extension CSI {
 
     /// csi.v1.NodeUnstageVolumeResponse
     package struct NodeUnstageVolumeResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 326) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 343) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }
 
     /// csi.v1.NodePublishVolumeRequest
     package struct NodePublishVolumeRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 327) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 344) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var volumeId: String {
@@ -177,14 +177,14 @@ extension CSI {
 
     /// csi.v1.NodePublishVolumeResponse
     package struct NodePublishVolumeResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 328) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 345) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }
 
     /// csi.v1.NodeUnpublishVolumeRequest
     package struct NodeUnpublishVolumeRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 329) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 346) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var volumeId: String {
@@ -199,14 +199,14 @@ extension CSI {
 
     /// csi.v1.NodeUnpublishVolumeResponse
     package struct NodeUnpublishVolumeResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 330) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 347) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }
 
     /// csi.v1.NodeGetVolumeStatsRequest
     package struct NodeGetVolumeStatsRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 331) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 348) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var volumeId: String {
@@ -225,7 +225,7 @@ extension CSI {
 
     /// csi.v1.VolumeUsage
     package struct VolumeUsage: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 332) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 349) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var available: Int64 {
@@ -257,7 +257,7 @@ extension CSI {
 
     /// csi.v1.NodeGetVolumeStatsResponse
     package struct NodeGetVolumeStatsResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 333) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 350) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var usage: [CSI.VolumeUsage] {
@@ -268,7 +268,7 @@ extension CSI {
 
     /// csi.v1.CapacityRange
     package struct CapacityRange: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 334) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 351) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var requiredBytes: Int64 {
@@ -283,7 +283,7 @@ extension CSI {
 
     /// csi.v1.NodeExpandVolumeRequest
     package struct NodeExpandVolumeRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 335) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 352) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var volumeId: String {
@@ -314,7 +314,7 @@ extension CSI {
 
     /// csi.v1.NodeExpandVolumeResponse
     package struct NodeExpandVolumeResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 336) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 353) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var capacityBytes: Int64 {
@@ -325,14 +325,14 @@ extension CSI {
 
     /// csi.v1.NodeGetCapabilitiesRequest
     package struct NodeGetCapabilitiesRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 337) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 354) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }
 
     /// csi.v1.NodeServiceCapability
     package struct NodeServiceCapability: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 338) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 355) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var rpc: CSI.NodeServiceCapability.RPC {
@@ -342,7 +342,7 @@ extension CSI {
 
         /// csi.v1.NodeServiceCapability.RPC
         package struct RPC: TypedMessage {
-            package static var schema: MessageSchema { MessageSchema(tableIndex: 339) }
+            package static var schema: MessageSchema { MessageSchema(tableIndex: 356) }
             package var underlying: Message
             package init(underlying: Message) { self.underlying = underlying }
             package var type: CSI.NodeServiceCapability.RPC.TypeValue {
@@ -367,7 +367,7 @@ extension CSI {
 
     /// csi.v1.NodeGetCapabilitiesResponse
     package struct NodeGetCapabilitiesResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 340) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 357) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var capabilities: [CSI.NodeServiceCapability] {
@@ -378,14 +378,14 @@ extension CSI {
 
     /// csi.v1.NodeGetInfoRequest
     package struct NodeGetInfoRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 341) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 358) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }
 
     /// csi.v1.Topology
     package struct Topology: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 342) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 359) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var segments: [String: String] {
@@ -396,7 +396,7 @@ extension CSI {
 
     /// csi.v1.NodeGetInfoResponse
     package struct NodeGetInfoResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 343) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 360) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var nodeId: String {
@@ -415,14 +415,14 @@ extension CSI {
 
     /// csi.v1.GetPluginInfoRequest
     package struct GetPluginInfoRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 344) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 361) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }
 
     /// csi.v1.GetPluginInfoResponse
     package struct GetPluginInfoResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 345) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 362) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {
@@ -437,14 +437,14 @@ extension CSI {
 
     /// csi.v1.GetPluginCapabilitiesRequest
     package struct GetPluginCapabilitiesRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 346) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 363) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }
 
     /// csi.v1.PluginCapability
     package struct PluginCapability: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 347) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 364) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// One of the two.
@@ -459,7 +459,7 @@ extension CSI {
 
         /// csi.v1.PluginCapability.Service
         package struct Service: TypedMessage {
-            package static var schema: MessageSchema { MessageSchema(tableIndex: 348) }
+            package static var schema: MessageSchema { MessageSchema(tableIndex: 365) }
             package var underlying: Message
             package init(underlying: Message) { self.underlying = underlying }
             package var type: CSI.PluginCapability.Service.TypeValue {
@@ -479,7 +479,7 @@ extension CSI {
 
         /// csi.v1.PluginCapability.VolumeExpansion
         package struct VolumeExpansion: TypedMessage {
-            package static var schema: MessageSchema { MessageSchema(tableIndex: 349) }
+            package static var schema: MessageSchema { MessageSchema(tableIndex: 366) }
             package var underlying: Message
             package init(underlying: Message) { self.underlying = underlying }
             package var type: CSI.PluginCapability.VolumeExpansion.TypeValue {
@@ -500,7 +500,7 @@ extension CSI {
 
     /// csi.v1.GetPluginCapabilitiesResponse
     package struct GetPluginCapabilitiesResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 350) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 367) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var capabilities: [CSI.PluginCapability] {
@@ -511,14 +511,14 @@ extension CSI {
 
     /// csi.v1.ProbeRequest
     package struct ProbeRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 351) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 368) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }
 
     /// csi.v1.ProbeResponse
     package struct ProbeResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 352) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 369) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var ready: Google.BoolValue {
@@ -529,7 +529,7 @@ extension CSI {
 
     /// csi.v1.VolumeContentSource
     package struct VolumeContentSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 353) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 370) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// One of the two.
@@ -544,7 +544,7 @@ extension CSI {
 
         /// csi.v1.VolumeContentSource.SnapshotSource
         package struct SnapshotSource: TypedMessage {
-            package static var schema: MessageSchema { MessageSchema(tableIndex: 354) }
+            package static var schema: MessageSchema { MessageSchema(tableIndex: 371) }
             package var underlying: Message
             package init(underlying: Message) { self.underlying = underlying }
             package var snapshotId: String {
@@ -555,7 +555,7 @@ extension CSI {
 
         /// csi.v1.VolumeContentSource.VolumeSource
         package struct VolumeSource: TypedMessage {
-            package static var schema: MessageSchema { MessageSchema(tableIndex: 355) }
+            package static var schema: MessageSchema { MessageSchema(tableIndex: 372) }
             package var underlying: Message
             package init(underlying: Message) { self.underlying = underlying }
             package var volumeId: String {
@@ -567,7 +567,7 @@ extension CSI {
 
     /// csi.v1.TopologyRequirement
     package struct TopologyRequirement: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 356) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 373) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var requisite: [CSI.Topology] {
@@ -582,7 +582,7 @@ extension CSI {
 
     /// csi.v1.CreateVolumeRequest
     package struct CreateVolumeRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 357) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 374) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {
@@ -613,7 +613,7 @@ extension CSI {
 
     /// csi.v1.Volume
     package struct Volume: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 358) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 375) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var capacityBytes: Int64 {
@@ -640,7 +640,7 @@ extension CSI {
 
     /// csi.v1.CreateVolumeResponse
     package struct CreateVolumeResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 359) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 376) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var volume: CSI.Volume {
@@ -651,7 +651,7 @@ extension CSI {
 
     /// csi.v1.DeleteVolumeRequest
     package struct DeleteVolumeRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 360) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 377) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var volumeId: String {
@@ -662,14 +662,14 @@ extension CSI {
 
     /// csi.v1.DeleteVolumeResponse
     package struct DeleteVolumeResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 361) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 378) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }
 
     /// csi.v1.ValidateVolumeCapabilitiesRequest
     package struct ValidateVolumeCapabilitiesRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 362) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 379) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var volumeId: String {
@@ -684,7 +684,7 @@ extension CSI {
 
     /// csi.v1.ValidateVolumeCapabilitiesResponse
     package struct ValidateVolumeCapabilitiesResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 363) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 380) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var confirmed: CSI.ValidateVolumeCapabilitiesResponse.Confirmed {
@@ -698,7 +698,7 @@ extension CSI {
 
         /// csi.v1.ValidateVolumeCapabilitiesResponse.Confirmed
         package struct Confirmed: TypedMessage {
-            package static var schema: MessageSchema { MessageSchema(tableIndex: 364) }
+            package static var schema: MessageSchema { MessageSchema(tableIndex: 381) }
             package var underlying: Message
             package init(underlying: Message) { self.underlying = underlying }
             package var volumeCapabilities: [CSI.VolumeCapability] {
@@ -710,14 +710,14 @@ extension CSI {
 
     /// csi.v1.ControllerGetCapabilitiesRequest
     package struct ControllerGetCapabilitiesRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 365) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 382) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }
 
     /// csi.v1.ControllerServiceCapability
     package struct ControllerServiceCapability: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 366) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 383) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var rpc: CSI.ControllerServiceCapability.RPC {
@@ -727,7 +727,7 @@ extension CSI {
 
         /// csi.v1.ControllerServiceCapability.RPC
         package struct RPC: TypedMessage {
-            package static var schema: MessageSchema { MessageSchema(tableIndex: 367) }
+            package static var schema: MessageSchema { MessageSchema(tableIndex: 384) }
             package var underlying: Message
             package init(underlying: Message) { self.underlying = underlying }
             package var type: CSI.ControllerServiceCapability.RPC.TypeValue {
@@ -751,7 +751,7 @@ extension CSI {
 
     /// csi.v1.ControllerGetCapabilitiesResponse
     package struct ControllerGetCapabilitiesResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 368) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 385) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var capabilities: [CSI.ControllerServiceCapability] {
@@ -762,7 +762,7 @@ extension CSI {
 
     /// csi.v1.CreateSnapshotRequest
     package struct CreateSnapshotRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 369) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 386) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var sourceVolumeId: String {
@@ -781,7 +781,7 @@ extension CSI {
 
     /// csi.v1.Snapshot
     package struct Snapshot: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 370) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 387) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var sizeBytes: Int64 {
@@ -808,7 +808,7 @@ extension CSI {
 
     /// csi.v1.CreateSnapshotResponse
     package struct CreateSnapshotResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 371) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 388) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var snapshot: CSI.Snapshot {
@@ -819,7 +819,7 @@ extension CSI {
 
     /// csi.v1.DeleteSnapshotRequest
     package struct DeleteSnapshotRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 372) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 389) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var snapshotId: String {
@@ -830,14 +830,14 @@ extension CSI {
 
     /// csi.v1.DeleteSnapshotResponse
     package struct DeleteSnapshotResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 373) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 390) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }
 
     /// csi.v1.ControllerExpandVolumeRequest
     package struct ControllerExpandVolumeRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 374) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 391) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var volumeId: String {
@@ -852,7 +852,7 @@ extension CSI {
 
     /// csi.v1.ControllerExpandVolumeResponse
     package struct ControllerExpandVolumeResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 375) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 392) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var capacityBytes: Int64 {

@@ -8,7 +8,7 @@ extension DRAPluginAPI {
     ///
     /// k8s.io.kubelet.pkg.apis.dra.v1beta1.Claim
     package struct Claim: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 520) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 537) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var namespace: String {
@@ -27,7 +27,7 @@ extension DRAPluginAPI {
 
     /// k8s.io.kubelet.pkg.apis.dra.v1beta1.Device
     package struct Device: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 521) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 538) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The requests of the claim that the device serves; empty for all.
@@ -52,7 +52,7 @@ extension DRAPluginAPI {
 
     /// k8s.io.kubelet.pkg.apis.dra.v1beta1.NodePrepareResourcesRequest
     package struct NodePrepareResourcesRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 522) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 539) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var claims: [DRAPluginAPI.Claim] {
@@ -63,7 +63,7 @@ extension DRAPluginAPI {
 
     /// k8s.io.kubelet.pkg.apis.dra.v1beta1.NodePrepareResourceResponse
     package struct NodePrepareResourceResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 523) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 540) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var devices: [DRAPluginAPI.Device] {
@@ -78,7 +78,7 @@ extension DRAPluginAPI {
 
     /// k8s.io.kubelet.pkg.apis.dra.v1beta1.NodePrepareResourcesResponse
     package struct NodePrepareResourcesResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 524) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 541) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// By the UID of the claim.
@@ -90,7 +90,7 @@ extension DRAPluginAPI {
 
     /// k8s.io.kubelet.pkg.apis.dra.v1beta1.NodeUnprepareResourcesRequest
     package struct NodeUnprepareResourcesRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 525) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 542) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var claims: [DRAPluginAPI.Claim] {
@@ -101,7 +101,7 @@ extension DRAPluginAPI {
 
     /// k8s.io.kubelet.pkg.apis.dra.v1beta1.NodeUnprepareResourceResponse
     package struct NodeUnprepareResourceResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 526) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 543) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var error: String {
@@ -112,7 +112,7 @@ extension DRAPluginAPI {
 
     /// k8s.io.kubelet.pkg.apis.dra.v1beta1.NodeUnprepareResourcesResponse
     package struct NodeUnprepareResourcesResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 527) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 544) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// By the UID of the claim.

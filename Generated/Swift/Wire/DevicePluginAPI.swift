@@ -6,14 +6,14 @@ package enum DevicePluginAPI {}
 extension DevicePluginAPI {
     /// v1beta1.Empty
     package struct Empty: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 500) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 517) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }
 
     /// v1beta1.DevicePluginOptions
     package struct DevicePluginOptions: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 501) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 518) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// PreStartContainer is to be called before each start of a container.
@@ -29,7 +29,7 @@ extension DevicePluginAPI {
 
     /// v1beta1.RegisterRequest
     package struct RegisterRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 502) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 519) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var version: String {
@@ -53,7 +53,7 @@ extension DevicePluginAPI {
 
     /// v1beta1.NUMANode
     package struct NUMANode: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 503) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 520) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var id: Int64 {
@@ -64,7 +64,7 @@ extension DevicePluginAPI {
 
     /// v1beta1.TopologyInfo
     package struct TopologyInfo: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 504) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 521) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var nodes: [DevicePluginAPI.NUMANode] {
@@ -75,7 +75,7 @@ extension DevicePluginAPI {
 
     /// v1beta1.Device
     package struct Device: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 505) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 522) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var id: String {
@@ -95,7 +95,7 @@ extension DevicePluginAPI {
 
     /// v1beta1.ListAndWatchResponse
     package struct ListAndWatchResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 506) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 523) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var devices: [DevicePluginAPI.Device] {
@@ -106,7 +106,7 @@ extension DevicePluginAPI {
 
     /// v1beta1.ContainerPreferredAllocationRequest
     package struct ContainerPreferredAllocationRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 507) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 524) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var availableDeviceIDs: [String] {
@@ -125,7 +125,7 @@ extension DevicePluginAPI {
 
     /// v1beta1.PreferredAllocationRequest
     package struct PreferredAllocationRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 508) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 525) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var containerRequests: [DevicePluginAPI.ContainerPreferredAllocationRequest] {
@@ -136,7 +136,7 @@ extension DevicePluginAPI {
 
     /// v1beta1.ContainerPreferredAllocationResponse
     package struct ContainerPreferredAllocationResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 509) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 526) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var deviceIDs: [String] {
@@ -147,7 +147,7 @@ extension DevicePluginAPI {
 
     /// v1beta1.PreferredAllocationResponse
     package struct PreferredAllocationResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 510) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 527) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var containerResponses: [DevicePluginAPI.ContainerPreferredAllocationResponse] {
@@ -158,7 +158,7 @@ extension DevicePluginAPI {
 
     /// v1beta1.ContainerAllocateRequest
     package struct ContainerAllocateRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 511) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 528) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var devicesIds: [String] {
@@ -169,7 +169,7 @@ extension DevicePluginAPI {
 
     /// v1beta1.AllocateRequest
     package struct AllocateRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 512) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 529) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var containerRequests: [DevicePluginAPI.ContainerAllocateRequest] {
@@ -180,7 +180,7 @@ extension DevicePluginAPI {
 
     /// v1beta1.Mount
     package struct Mount: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 513) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 530) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var containerPath: String {
@@ -199,7 +199,7 @@ extension DevicePluginAPI {
 
     /// v1beta1.DeviceSpec
     package struct DeviceSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 514) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 531) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var containerPath: String {
@@ -219,7 +219,7 @@ extension DevicePluginAPI {
 
     /// v1beta1.CDIDevice
     package struct CDIDevice: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 515) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 532) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {
@@ -230,7 +230,7 @@ extension DevicePluginAPI {
 
     /// v1beta1.ContainerAllocateResponse
     package struct ContainerAllocateResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 516) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 533) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var envs: [String: String] {
@@ -257,7 +257,7 @@ extension DevicePluginAPI {
 
     /// v1beta1.AllocateResponse
     package struct AllocateResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 517) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 534) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var containerResponses: [DevicePluginAPI.ContainerAllocateResponse] {
@@ -268,7 +268,7 @@ extension DevicePluginAPI {
 
     /// v1beta1.PreStartContainerRequest
     package struct PreStartContainerRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 518) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 535) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var devicesIds: [String] {
@@ -279,7 +279,7 @@ extension DevicePluginAPI {
 
     /// v1beta1.PreStartContainerResponse
     package struct PreStartContainerResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 519) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 536) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }

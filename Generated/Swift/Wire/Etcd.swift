@@ -15,7 +15,7 @@ extension Etcd {
 
     /// etcdserverpb.AlarmMember
     package struct AlarmMember: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 382) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 399) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var memberID: UInt64 {
@@ -30,7 +30,7 @@ extension Etcd {
 
     /// etcdserverpb.AlarmRequest
     package struct AlarmRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 383) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 400) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var action: Etcd.AlarmRequest.AlarmAction {
@@ -58,7 +58,7 @@ extension Etcd {
 
     /// etcdserverpb.AlarmResponse
     package struct AlarmResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 384) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 401) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var header: Etcd.ResponseHeader {
@@ -73,14 +73,14 @@ extension Etcd {
 
     /// etcdserverpb.AuthDisableRequest
     package struct AuthDisableRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 385) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 402) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }
 
     /// etcdserverpb.AuthDisableResponse
     package struct AuthDisableResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 386) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 403) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var header: Etcd.ResponseHeader {
@@ -91,14 +91,14 @@ extension Etcd {
 
     /// etcdserverpb.AuthEnableRequest
     package struct AuthEnableRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 387) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 404) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }
 
     /// etcdserverpb.AuthEnableResponse
     package struct AuthEnableResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 388) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 405) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var header: Etcd.ResponseHeader {
@@ -109,7 +109,7 @@ extension Etcd {
 
     /// etcdserverpb.AuthRoleAddRequest
     package struct AuthRoleAddRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 389) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 406) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {
@@ -120,7 +120,7 @@ extension Etcd {
 
     /// etcdserverpb.AuthRoleAddResponse
     package struct AuthRoleAddResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 390) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 407) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var header: Etcd.ResponseHeader {
@@ -131,7 +131,7 @@ extension Etcd {
 
     /// etcdserverpb.AuthRoleDeleteRequest
     package struct AuthRoleDeleteRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 391) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 408) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var role: String {
@@ -142,7 +142,7 @@ extension Etcd {
 
     /// etcdserverpb.AuthRoleDeleteResponse
     package struct AuthRoleDeleteResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 392) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 409) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var header: Etcd.ResponseHeader {
@@ -153,7 +153,7 @@ extension Etcd {
 
     /// etcdserverpb.AuthRoleGetRequest
     package struct AuthRoleGetRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 393) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 410) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var role: String {
@@ -164,7 +164,7 @@ extension Etcd {
 
     /// etcdserverpb.AuthRoleGetResponse
     package struct AuthRoleGetResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 394) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 411) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var header: Etcd.ResponseHeader {
@@ -179,7 +179,7 @@ extension Etcd {
 
     /// etcdserverpb.AuthRoleGrantPermissionRequest
     package struct AuthRoleGrantPermissionRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 395) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 412) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {
@@ -194,7 +194,7 @@ extension Etcd {
 
     /// etcdserverpb.AuthRoleGrantPermissionResponse
     package struct AuthRoleGrantPermissionResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 396) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 413) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var header: Etcd.ResponseHeader {
@@ -205,14 +205,14 @@ extension Etcd {
 
     /// etcdserverpb.AuthRoleListRequest
     package struct AuthRoleListRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 397) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 414) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }
 
     /// etcdserverpb.AuthRoleListResponse
     package struct AuthRoleListResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 398) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 415) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var header: Etcd.ResponseHeader {
@@ -227,7 +227,7 @@ extension Etcd {
 
     /// etcdserverpb.AuthRoleRevokePermissionRequest
     package struct AuthRoleRevokePermissionRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 399) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 416) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var role: String {
@@ -246,7 +246,7 @@ extension Etcd {
 
     /// etcdserverpb.AuthRoleRevokePermissionResponse
     package struct AuthRoleRevokePermissionResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 400) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 417) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var header: Etcd.ResponseHeader {
@@ -257,14 +257,14 @@ extension Etcd {
 
     /// etcdserverpb.AuthStatusRequest
     package struct AuthStatusRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 401) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 418) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }
 
     /// etcdserverpb.AuthStatusResponse
     package struct AuthStatusResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 402) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 419) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var header: Etcd.ResponseHeader {
@@ -283,7 +283,7 @@ extension Etcd {
 
     /// etcdserverpb.AuthUserAddRequest
     package struct AuthUserAddRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 403) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 420) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {
@@ -306,7 +306,7 @@ extension Etcd {
 
     /// etcdserverpb.AuthUserAddResponse
     package struct AuthUserAddResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 404) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 421) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var header: Etcd.ResponseHeader {
@@ -317,7 +317,7 @@ extension Etcd {
 
     /// etcdserverpb.AuthUserChangePasswordRequest
     package struct AuthUserChangePasswordRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 405) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 422) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {
@@ -336,7 +336,7 @@ extension Etcd {
 
     /// etcdserverpb.AuthUserChangePasswordResponse
     package struct AuthUserChangePasswordResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 406) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 423) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var header: Etcd.ResponseHeader {
@@ -347,7 +347,7 @@ extension Etcd {
 
     /// etcdserverpb.AuthUserDeleteRequest
     package struct AuthUserDeleteRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 407) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 424) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {
@@ -358,7 +358,7 @@ extension Etcd {
 
     /// etcdserverpb.AuthUserDeleteResponse
     package struct AuthUserDeleteResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 408) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 425) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var header: Etcd.ResponseHeader {
@@ -369,7 +369,7 @@ extension Etcd {
 
     /// etcdserverpb.AuthUserGetRequest
     package struct AuthUserGetRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 409) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 426) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {
@@ -380,7 +380,7 @@ extension Etcd {
 
     /// etcdserverpb.AuthUserGetResponse
     package struct AuthUserGetResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 410) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 427) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var header: Etcd.ResponseHeader {
@@ -395,7 +395,7 @@ extension Etcd {
 
     /// etcdserverpb.AuthUserGrantRoleRequest
     package struct AuthUserGrantRoleRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 411) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 428) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var user: String {
@@ -410,7 +410,7 @@ extension Etcd {
 
     /// etcdserverpb.AuthUserGrantRoleResponse
     package struct AuthUserGrantRoleResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 412) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 429) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var header: Etcd.ResponseHeader {
@@ -421,14 +421,14 @@ extension Etcd {
 
     /// etcdserverpb.AuthUserListRequest
     package struct AuthUserListRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 413) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 430) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }
 
     /// etcdserverpb.AuthUserListResponse
     package struct AuthUserListResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 414) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 431) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var header: Etcd.ResponseHeader {
@@ -443,7 +443,7 @@ extension Etcd {
 
     /// etcdserverpb.AuthUserRevokeRoleRequest
     package struct AuthUserRevokeRoleRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 415) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 432) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {
@@ -458,7 +458,7 @@ extension Etcd {
 
     /// etcdserverpb.AuthUserRevokeRoleResponse
     package struct AuthUserRevokeRoleResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 416) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 433) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var header: Etcd.ResponseHeader {
@@ -469,7 +469,7 @@ extension Etcd {
 
     /// etcdserverpb.AuthenticateRequest
     package struct AuthenticateRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 417) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 434) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: String {
@@ -484,7 +484,7 @@ extension Etcd {
 
     /// etcdserverpb.AuthenticateResponse
     package struct AuthenticateResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 418) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 435) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var header: Etcd.ResponseHeader {
@@ -499,7 +499,7 @@ extension Etcd {
 
     /// etcdserverpb.CompactionRequest
     package struct CompactionRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 419) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 436) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var revision: Int64 {
@@ -514,7 +514,7 @@ extension Etcd {
 
     /// etcdserverpb.CompactionResponse
     package struct CompactionResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 420) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 437) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var header: Etcd.ResponseHeader {
@@ -525,7 +525,7 @@ extension Etcd {
 
     /// etcdserverpb.Compare
     package struct Compare: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 421) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 438) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var result: Etcd.Compare.CompareResult {
@@ -589,14 +589,14 @@ extension Etcd {
 
     /// etcdserverpb.DefragmentRequest
     package struct DefragmentRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 422) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 439) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }
 
     /// etcdserverpb.DefragmentResponse
     package struct DefragmentResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 423) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 440) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var header: Etcd.ResponseHeader {
@@ -607,7 +607,7 @@ extension Etcd {
 
     /// etcdserverpb.DeleteRangeRequest
     package struct DeleteRangeRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 424) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 441) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var key: [UInt8] {
@@ -626,7 +626,7 @@ extension Etcd {
 
     /// etcdserverpb.DeleteRangeResponse
     package struct DeleteRangeResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 425) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 442) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var header: Etcd.ResponseHeader {
@@ -645,7 +645,7 @@ extension Etcd {
 
     /// etcdserverpb.DowngradeRequest
     package struct DowngradeRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 426) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 443) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var action: Etcd.DowngradeRequest.DowngradeAction {
@@ -669,7 +669,7 @@ extension Etcd {
 
     /// etcdserverpb.DowngradeResponse
     package struct DowngradeResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 427) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 444) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var header: Etcd.ResponseHeader {
@@ -684,7 +684,7 @@ extension Etcd {
 
     /// etcdserverpb.HashKVRequest
     package struct HashKVRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 428) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 445) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var revision: Int64 {
@@ -695,7 +695,7 @@ extension Etcd {
 
     /// etcdserverpb.HashKVResponse
     package struct HashKVResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 429) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 446) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var header: Etcd.ResponseHeader {
@@ -714,14 +714,14 @@ extension Etcd {
 
     /// etcdserverpb.HashRequest
     package struct HashRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 430) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 447) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }
 
     /// etcdserverpb.HashResponse
     package struct HashResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 431) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 448) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var header: Etcd.ResponseHeader {
@@ -736,7 +736,7 @@ extension Etcd {
 
     /// etcdserverpb.LeaseCheckpoint
     package struct LeaseCheckpoint: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 432) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 449) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var id: Int64 {
@@ -751,7 +751,7 @@ extension Etcd {
 
     /// etcdserverpb.LeaseCheckpointRequest
     package struct LeaseCheckpointRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 433) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 450) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var checkpoints: [Etcd.LeaseCheckpoint] {
@@ -762,7 +762,7 @@ extension Etcd {
 
     /// etcdserverpb.LeaseCheckpointResponse
     package struct LeaseCheckpointResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 434) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 451) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var header: Etcd.ResponseHeader {
@@ -773,7 +773,7 @@ extension Etcd {
 
     /// etcdserverpb.LeaseGrantRequest
     package struct LeaseGrantRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 435) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 452) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var ttl: Int64 {
@@ -788,7 +788,7 @@ extension Etcd {
 
     /// etcdserverpb.LeaseGrantResponse
     package struct LeaseGrantResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 436) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 453) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var header: Etcd.ResponseHeader {
@@ -811,7 +811,7 @@ extension Etcd {
 
     /// etcdserverpb.LeaseKeepAliveRequest
     package struct LeaseKeepAliveRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 437) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 454) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var id: Int64 {
@@ -822,7 +822,7 @@ extension Etcd {
 
     /// etcdserverpb.LeaseKeepAliveResponse
     package struct LeaseKeepAliveResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 438) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 455) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var header: Etcd.ResponseHeader {
@@ -841,14 +841,14 @@ extension Etcd {
 
     /// etcdserverpb.LeaseLeasesRequest
     package struct LeaseLeasesRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 439) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 456) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }
 
     /// etcdserverpb.LeaseLeasesResponse
     package struct LeaseLeasesResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 440) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 457) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var header: Etcd.ResponseHeader {
@@ -863,7 +863,7 @@ extension Etcd {
 
     /// etcdserverpb.LeaseRevokeRequest
     package struct LeaseRevokeRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 441) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 458) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var id: Int64 {
@@ -874,7 +874,7 @@ extension Etcd {
 
     /// etcdserverpb.LeaseRevokeResponse
     package struct LeaseRevokeResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 442) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 459) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var header: Etcd.ResponseHeader {
@@ -885,7 +885,7 @@ extension Etcd {
 
     /// etcdserverpb.LeaseStatus
     package struct LeaseStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 443) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 460) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var id: Int64 {
@@ -896,7 +896,7 @@ extension Etcd {
 
     /// etcdserverpb.LeaseTimeToLiveRequest
     package struct LeaseTimeToLiveRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 444) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 461) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var id: Int64 {
@@ -911,7 +911,7 @@ extension Etcd {
 
     /// etcdserverpb.LeaseTimeToLiveResponse
     package struct LeaseTimeToLiveResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 445) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 462) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var header: Etcd.ResponseHeader {
@@ -938,7 +938,7 @@ extension Etcd {
 
     /// etcdserverpb.Member
     package struct Member: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 446) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 463) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var id: UInt64 {
@@ -965,7 +965,7 @@ extension Etcd {
 
     /// etcdserverpb.MemberAddRequest
     package struct MemberAddRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 447) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 464) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var peerURLs: [String] {
@@ -980,7 +980,7 @@ extension Etcd {
 
     /// etcdserverpb.MemberAddResponse
     package struct MemberAddResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 448) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 465) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var header: Etcd.ResponseHeader {
@@ -999,7 +999,7 @@ extension Etcd {
 
     /// etcdserverpb.MemberListRequest
     package struct MemberListRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 449) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 466) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var linearizable: Bool {
@@ -1010,7 +1010,7 @@ extension Etcd {
 
     /// etcdserverpb.MemberListResponse
     package struct MemberListResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 450) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 467) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var header: Etcd.ResponseHeader {
@@ -1025,7 +1025,7 @@ extension Etcd {
 
     /// etcdserverpb.MemberPromoteRequest
     package struct MemberPromoteRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 451) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 468) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var id: UInt64 {
@@ -1036,7 +1036,7 @@ extension Etcd {
 
     /// etcdserverpb.MemberPromoteResponse
     package struct MemberPromoteResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 452) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 469) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var header: Etcd.ResponseHeader {
@@ -1051,7 +1051,7 @@ extension Etcd {
 
     /// etcdserverpb.MemberRemoveRequest
     package struct MemberRemoveRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 453) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 470) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var id: UInt64 {
@@ -1062,7 +1062,7 @@ extension Etcd {
 
     /// etcdserverpb.MemberRemoveResponse
     package struct MemberRemoveResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 454) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 471) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var header: Etcd.ResponseHeader {
@@ -1077,7 +1077,7 @@ extension Etcd {
 
     /// etcdserverpb.MemberUpdateRequest
     package struct MemberUpdateRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 455) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 472) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var id: UInt64 {
@@ -1092,7 +1092,7 @@ extension Etcd {
 
     /// etcdserverpb.MemberUpdateResponse
     package struct MemberUpdateResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 456) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 473) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var header: Etcd.ResponseHeader {
@@ -1107,7 +1107,7 @@ extension Etcd {
 
     /// etcdserverpb.MoveLeaderRequest
     package struct MoveLeaderRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 457) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 474) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var targetID: UInt64 {
@@ -1118,7 +1118,7 @@ extension Etcd {
 
     /// etcdserverpb.MoveLeaderResponse
     package struct MoveLeaderResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 458) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 475) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var header: Etcd.ResponseHeader {
@@ -1129,7 +1129,7 @@ extension Etcd {
 
     /// etcdserverpb.PutRequest
     package struct PutRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 459) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 476) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var key: [UInt8] {
@@ -1160,7 +1160,7 @@ extension Etcd {
 
     /// etcdserverpb.PutResponse
     package struct PutResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 460) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 477) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var header: Etcd.ResponseHeader {
@@ -1175,7 +1175,7 @@ extension Etcd {
 
     /// etcdserverpb.RangeRequest
     package struct RangeRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 461) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 478) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var key: [UInt8] {
@@ -1254,7 +1254,7 @@ extension Etcd {
 
     /// etcdserverpb.RangeResponse
     package struct RangeResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 462) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 479) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var header: Etcd.ResponseHeader {
@@ -1277,7 +1277,7 @@ extension Etcd {
 
     /// etcdserverpb.RequestOp
     package struct RequestOp: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 463) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 480) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var requestRange: Etcd.RangeRequest? {
@@ -1300,7 +1300,7 @@ extension Etcd {
 
     /// etcdserverpb.ResponseHeader
     package struct ResponseHeader: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 464) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 481) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var clusterId: UInt64 {
@@ -1323,7 +1323,7 @@ extension Etcd {
 
     /// etcdserverpb.ResponseOp
     package struct ResponseOp: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 465) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 482) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var responseRange: Etcd.RangeResponse? {
@@ -1346,14 +1346,14 @@ extension Etcd {
 
     /// etcdserverpb.SnapshotRequest
     package struct SnapshotRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 466) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 483) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }
 
     /// etcdserverpb.SnapshotResponse
     package struct SnapshotResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 467) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 484) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var header: Etcd.ResponseHeader {
@@ -1372,14 +1372,14 @@ extension Etcd {
 
     /// etcdserverpb.StatusRequest
     package struct StatusRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 468) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 485) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }
 
     /// etcdserverpb.StatusResponse
     package struct StatusResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 469) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 486) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var header: Etcd.ResponseHeader {
@@ -1426,7 +1426,7 @@ extension Etcd {
 
     /// etcdserverpb.TxnRequest
     package struct TxnRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 470) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 487) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var compare: [Etcd.Compare] {
@@ -1445,7 +1445,7 @@ extension Etcd {
 
     /// etcdserverpb.TxnResponse
     package struct TxnResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 471) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 488) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var header: Etcd.ResponseHeader {
@@ -1464,7 +1464,7 @@ extension Etcd {
 
     /// etcdserverpb.WatchCancelRequest
     package struct WatchCancelRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 472) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 489) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var watchId: Int64 {
@@ -1475,7 +1475,7 @@ extension Etcd {
 
     /// etcdserverpb.WatchCreateRequest
     package struct WatchCreateRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 473) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 490) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var key: [UInt8] {
@@ -1522,14 +1522,14 @@ extension Etcd {
 
     /// etcdserverpb.WatchProgressRequest
     package struct WatchProgressRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 474) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 491) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }
 
     /// etcdserverpb.WatchRequest
     package struct WatchRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 475) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 492) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var createRequest: Etcd.WatchCreateRequest? {
@@ -1548,7 +1548,7 @@ extension Etcd {
 
     /// etcdserverpb.WatchResponse
     package struct WatchResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 476) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 493) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var header: Etcd.ResponseHeader {

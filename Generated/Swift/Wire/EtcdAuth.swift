@@ -6,7 +6,7 @@ package enum EtcdAuth {}
 extension EtcdAuth {
     /// authpb.Permission
     package struct Permission: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 376) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 393) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var permType: EtcdAuth.Permission.TypeValue {
@@ -34,7 +34,7 @@ extension EtcdAuth {
 
     /// authpb.Role
     package struct Role: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 377) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 394) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: [UInt8] {
@@ -49,7 +49,7 @@ extension EtcdAuth {
 
     /// authpb.User
     package struct User: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 378) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 395) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: [UInt8] {
@@ -72,7 +72,7 @@ extension EtcdAuth {
 
     /// authpb.UserAddOptions
     package struct UserAddOptions: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 379) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 396) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var noPassword: Bool {

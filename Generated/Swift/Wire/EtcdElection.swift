@@ -6,7 +6,7 @@ package enum EtcdElection {}
 extension EtcdElection {
     /// v3electionpb.CampaignRequest
     package struct CampaignRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 477) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 494) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: [UInt8] {
@@ -25,7 +25,7 @@ extension EtcdElection {
 
     /// v3electionpb.CampaignResponse
     package struct CampaignResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 478) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 495) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var header: Etcd.ResponseHeader {
@@ -40,7 +40,7 @@ extension EtcdElection {
 
     /// v3electionpb.LeaderKey
     package struct LeaderKey: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 479) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 496) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: [UInt8] {
@@ -63,7 +63,7 @@ extension EtcdElection {
 
     /// v3electionpb.LeaderRequest
     package struct LeaderRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 480) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 497) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: [UInt8] {
@@ -74,7 +74,7 @@ extension EtcdElection {
 
     /// v3electionpb.LeaderResponse
     package struct LeaderResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 481) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 498) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var header: Etcd.ResponseHeader {
@@ -89,7 +89,7 @@ extension EtcdElection {
 
     /// v3electionpb.ProclaimRequest
     package struct ProclaimRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 482) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 499) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var leader: EtcdElection.LeaderKey {
@@ -104,7 +104,7 @@ extension EtcdElection {
 
     /// v3electionpb.ProclaimResponse
     package struct ProclaimResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 483) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 500) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var header: Etcd.ResponseHeader {
@@ -115,7 +115,7 @@ extension EtcdElection {
 
     /// v3electionpb.ResignRequest
     package struct ResignRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 484) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 501) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var leader: EtcdElection.LeaderKey {
@@ -126,7 +126,7 @@ extension EtcdElection {
 
     /// v3electionpb.ResignResponse
     package struct ResignResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 485) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 502) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var header: Etcd.ResponseHeader {

@@ -6,7 +6,7 @@ package enum EtcdLock {}
 extension EtcdLock {
     /// v3lockpb.LockRequest
     package struct LockRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 486) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 503) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: [UInt8] {
@@ -21,7 +21,7 @@ extension EtcdLock {
 
     /// v3lockpb.LockResponse
     package struct LockResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 487) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 504) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var header: Etcd.ResponseHeader {
@@ -36,7 +36,7 @@ extension EtcdLock {
 
     /// v3lockpb.UnlockRequest
     package struct UnlockRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 488) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 505) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var key: [UInt8] {
@@ -47,7 +47,7 @@ extension EtcdLock {
 
     /// v3lockpb.UnlockResponse
     package struct UnlockResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 489) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 506) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var header: Etcd.ResponseHeader {

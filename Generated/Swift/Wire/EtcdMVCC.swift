@@ -6,7 +6,7 @@ package enum EtcdMVCC {}
 extension EtcdMVCC {
     /// mvccpb.Event
     package struct Event: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 380) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 397) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var type: EtcdMVCC.Event.EventType {
@@ -33,7 +33,7 @@ extension EtcdMVCC {
 
     /// mvccpb.KeyValue
     package struct KeyValue: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 381) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 398) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var key: [UInt8] {

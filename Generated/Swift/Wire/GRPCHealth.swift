@@ -6,7 +6,7 @@ package enum GRPCHealth {}
 extension GRPCHealth {
     /// grpc.health.v1.HealthCheckRequest
     package struct HealthCheckRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 491) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 508) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var service: String {
@@ -17,7 +17,7 @@ extension GRPCHealth {
 
     /// grpc.health.v1.HealthCheckResponse
     package struct HealthCheckResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 492) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 509) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var status: GRPCHealth.HealthCheckResponse.ServingStatus {

@@ -6,7 +6,7 @@ package enum GoogleRPC {}
 extension GoogleRPC {
     /// google.rpc.Status
     package struct Status: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 490) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 507) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var code: Int32 {

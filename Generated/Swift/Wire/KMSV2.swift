@@ -18,14 +18,14 @@ extension KMSV2 {
 
     /// v2.StatusRequest
     package struct StatusRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 493) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 510) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }
 
     /// v2.StatusResponse
     package struct StatusResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 494) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 511) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// "v2".
@@ -47,7 +47,7 @@ extension KMSV2 {
 
     /// v2.DecryptRequest
     package struct DecryptRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 495) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 512) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var ciphertext: [UInt8] {
@@ -72,7 +72,7 @@ extension KMSV2 {
 
     /// v2.DecryptResponse
     package struct DecryptResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 496) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 513) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var plaintext: [UInt8] {
@@ -83,7 +83,7 @@ extension KMSV2 {
 
     /// v2.EncryptRequest
     package struct EncryptRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 497) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 514) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var plaintext: [UInt8] {
@@ -98,7 +98,7 @@ extension KMSV2 {
 
     /// v2.EncryptResponse
     package struct EncryptResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 498) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 515) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var ciphertext: [UInt8] {
@@ -120,7 +120,7 @@ extension KMSV2 {
     ///
     /// v2.EncryptedObject
     package struct EncryptedObject: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 499) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 516) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var encryptedData: [UInt8] {

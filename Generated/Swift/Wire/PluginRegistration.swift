@@ -6,14 +6,14 @@ package enum PluginRegistration {}
 extension PluginRegistration {
     /// pluginregistration.InfoRequest
     package struct InfoRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 528) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 545) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }
 
     /// pluginregistration.PluginInfo
     package struct PluginInfo: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 529) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 546) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// CSIPlugin or DevicePlugin.
@@ -38,7 +38,7 @@ extension PluginRegistration {
 
     /// pluginregistration.RegistrationStatus
     package struct RegistrationStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 530) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 547) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var pluginRegistered: Bool {
@@ -53,7 +53,7 @@ extension PluginRegistration {
 
     /// pluginregistration.RegistrationStatusResponse
     package struct RegistrationStatusResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 531) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 548) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }

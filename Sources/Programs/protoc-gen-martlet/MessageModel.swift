@@ -70,6 +70,7 @@ struct FieldModel {
     var oneof: Int32?
     var json: String?
     var omitEmpty = false
+    var omitZero = false
     var pointer = false
     var inline = false
     var required = false
@@ -100,6 +101,7 @@ struct FieldModel {
         defer { martlet__field_rules__free_unpacked(rules, nil) }
         self.json = optionalText(rules.pointee.json)
         self.omitEmpty = rules.pointee.omit_empty != 0
+        self.omitZero = rules.pointee.omit_zero != 0
         self.pointer = rules.pointee.pointer != 0
         self.inline = rules.pointee.inline_ != 0
         self.required = rules.pointee.required != 0

@@ -17,6 +17,7 @@ struct SchemaTableEmitter {
             MARTLET_ENUM_CLOSED = 16,
             MARTLET_MAP = 32,
             MARTLET_REPEATED = 64,
+            MARTLET_OMIT_ZERO = 128,
         };
 
         // One field; the lists are joined with '|'. In a message's table the fields stand in the order of their
@@ -88,6 +89,7 @@ struct SchemaTableEmitter {
         var field = field
         var flags: [String] = []
         if field.omitEmpty { flags.append("MARTLET_OMIT_EMPTY") }
+        if field.omitZero { flags.append("MARTLET_OMIT_ZERO") }
         if field.pointer || field.oneof != nil { flags.append("MARTLET_POINTER") }
         if field.inline { flags.append("MARTLET_INLINE") }
         if field.required { flags.append("MARTLET_REQUIRED") }

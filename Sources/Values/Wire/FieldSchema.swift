@@ -48,6 +48,8 @@ package struct FieldSchema: @unchecked Sendable {
     package var message: MessageSchema? { self.table.pointee.message.map(MessageSchema.init(table:)) }
 
     package var isOmittedWhenEmpty: Bool { self.has(MARTLET_OMIT_EMPTY) }
+    /// True if JSON leaves out the zero value even of a struct (`omitzero` in Go).
+    package var omitsZero: Bool { self.has(MARTLET_OMIT_ZERO) }
     /// True if presence is distinct from the zero value (a pointer in Kubernetes' Go types, `optional`, a oneof
     /// member).
     package var isPointer: Bool { self.has(MARTLET_POINTER) }

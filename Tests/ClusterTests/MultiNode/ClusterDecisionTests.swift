@@ -59,7 +59,13 @@ struct ClusterDecisionTests {
         #expect(refusers(to: 33) == ["a", "old"])
         #expect(refusers(to: 31) == ["new"])
         #expect(refusers(to: 30) == ["v1.32 to v1.30 skips a minor version", "new"])
-        #expect(VersionSkew.minor(in: ProgramVersion.text) == 32)
+        #expect(VersionSkew.minor(in: ProgramVersion.text) == 36)
+    }
+
+    @Test(arguments: [(32, 36, true), (36, 32, true), (31, 36, false), (33, 36, false), (32, 37, false)])
+    func onlyOneStepSkipsVersions(old: Int, new: Int, isAllowed: Bool) {
+        let objections = VersionSkew.objections(from: old, to: new, controlPlanes: ["a": old], workers: ["b": 32])
+        #expect(objections.isEmpty == isAllowed)
     }
 
     @Test func anUpgradeForcesNoNewCluster() {

@@ -3,22 +3,40 @@ import Testing
 
 struct FeatureGateTests {
     @Test(arguments: [
-        ("", []),
-        ("ImageVolume=true, ProcMountType=T", [Feature.imageVolume, .procMountType]),
-        ("AllBeta=true", [.dynamicResourceAllocation, .procMountType, .userNamespacesSupport, .volumeAttributesClass]),
-        (
-            "ProcMountType=false,AllBeta=true",
-            [.dynamicResourceAllocation, .userNamespacesSupport, .volumeAttributesClass]
-        ),
-        ("ImageVolume=true,ImageVolume=false", []),
+        ("", [Feature.envFiles]),
+        ("HPAScaleToZero=true, EnvFiles=F", [.hpaScaleToZero]),
+        ("AllBeta=true", [.envFiles, .maxUnavailableStatefulSet]),
+        ("AllBeta=false,AllAlpha=true", [.hpaScaleToZero]),
+        ("EnvFiles=false,AllBeta=true", [.maxUnavailableStatefulSet]),
+        ("EnvFiles=true,EnvFiles=false", []),
     ])
     func areNamedAsForKubernetes(_ text: String, _ expected: [Feature]) throws {
-        #expect(try FeatureGates(parsing: text) == FeatureGates(Set(expected)))
+        let gates = try FeatureGates(parsing: text)
+        let enabled = [Feature.envFiles, .hpaScaleToZero, .maxUnavailableStatefulSet].filter(gates.has)
+        #expect(enabled == expected)
+        #expect(try FeatureGates(parsing: gates.description) == gates)
+    }
+
+    @Test(arguments: Feature.allCases, [false, true])
+    func everyFeatureIsAnUnlockedGateOfKubernetes(_ feature: Feature, _ isOn: Bool) throws {
+        #expect(try FeatureGates(parsing: "\(feature.rawValue)=\(isOn)").has(feature) == isOn)
+    }
+
+    @Test func gatesThatMeanNothingHereKeepTheirDefaultsAndAreNamed() throws {
+        let gates = try FeatureGates(parsing: "WatchListClient=false,GangScheduling=true,WinDSR=true,AllBeta=false")
+        #expect(gates.withoutEffect == ["GangScheduling", "WatchListClient"])
+        #expect(!gates.has(named: "GangScheduling"))
+    }
+
+    @Test func theSavedGatesOfTheFormerReleaseStayAsTheyAre() throws {
+        let saved = "ImageVolume=true,InPlacePodVerticalScaling=true,InPlacePodVerticalScalingAllocatedStatus=true"
+        #expect(try FeatureGates(parsing: saved).description == saved)
     }
 
     @Test(arguments: [
         ("ImageVolume", "missing bool value for ImageVolume"),
         ("ImageVolume=yes", "invalid value of ImageVolume=yes: neither true nor false"),
+        ("ImageVolume=false", "cannot set feature gate ImageVolume to false, feature is locked to true"),
     ])
     func othersAreRefused(_ text: String, _ message: String) {
         let error = #expect(throws: FeatureGates.ParsingError.self) { try FeatureGates(parsing: text) }
@@ -27,7 +45,6 @@ struct FeatureGateTests {
 
     @Test func whatIsUnknownIsToldWhatIsKnown() {
         let error = #expect(throws: FeatureGates.ParsingError.self) { try FeatureGates(parsing: "ImageVolum=true") }
-        let expected = "feature gate ImageVolum cannot be switched; these can: AllAlpha, AllBeta, "
-        #expect(error?.description.hasPrefix(expected) == true)
+        #expect(error?.description.hasPrefix("unrecognized feature gate: ImageVolum; these can be switched: ") == true)
     }
 }

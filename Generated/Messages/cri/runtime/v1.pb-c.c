@@ -2155,6 +2155,51 @@ void   runtime__v1__int64_value__free_unpacked
   assert(message->base.descriptor == &runtime__v1__int64_value__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+void   runtime__v1__io_usage__init
+                     (Runtime__V1__IoUsage         *message)
+{
+  static const Runtime__V1__IoUsage init_value = RUNTIME__V1__IO_USAGE__INIT;
+  *message = init_value;
+}
+size_t runtime__v1__io_usage__get_packed_size
+                     (const Runtime__V1__IoUsage *message)
+{
+  assert(message->base.descriptor == &runtime__v1__io_usage__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t runtime__v1__io_usage__pack
+                     (const Runtime__V1__IoUsage *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &runtime__v1__io_usage__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t runtime__v1__io_usage__pack_to_buffer
+                     (const Runtime__V1__IoUsage *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &runtime__v1__io_usage__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Runtime__V1__IoUsage *
+       runtime__v1__io_usage__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Runtime__V1__IoUsage *)
+     protobuf_c_message_unpack (&runtime__v1__io_usage__descriptor,
+                                allocator, len, data);
+}
+void   runtime__v1__io_usage__free_unpacked
+                     (Runtime__V1__IoUsage *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &runtime__v1__io_usage__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 void   runtime__v1__key_value__init
                      (Runtime__V1__KeyValue         *message)
 {
@@ -4618,6 +4663,96 @@ void   runtime__v1__process_usage__free_unpacked
   assert(message->base.descriptor == &runtime__v1__process_usage__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+void   runtime__v1__psi_data__init
+                     (Runtime__V1__PsiData         *message)
+{
+  static const Runtime__V1__PsiData init_value = RUNTIME__V1__PSI_DATA__INIT;
+  *message = init_value;
+}
+size_t runtime__v1__psi_data__get_packed_size
+                     (const Runtime__V1__PsiData *message)
+{
+  assert(message->base.descriptor == &runtime__v1__psi_data__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t runtime__v1__psi_data__pack
+                     (const Runtime__V1__PsiData *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &runtime__v1__psi_data__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t runtime__v1__psi_data__pack_to_buffer
+                     (const Runtime__V1__PsiData *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &runtime__v1__psi_data__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Runtime__V1__PsiData *
+       runtime__v1__psi_data__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Runtime__V1__PsiData *)
+     protobuf_c_message_unpack (&runtime__v1__psi_data__descriptor,
+                                allocator, len, data);
+}
+void   runtime__v1__psi_data__free_unpacked
+                     (Runtime__V1__PsiData *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &runtime__v1__psi_data__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   runtime__v1__psi_stats__init
+                     (Runtime__V1__PsiStats         *message)
+{
+  static const Runtime__V1__PsiStats init_value = RUNTIME__V1__PSI_STATS__INIT;
+  *message = init_value;
+}
+size_t runtime__v1__psi_stats__get_packed_size
+                     (const Runtime__V1__PsiStats *message)
+{
+  assert(message->base.descriptor == &runtime__v1__psi_stats__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t runtime__v1__psi_stats__pack
+                     (const Runtime__V1__PsiStats *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &runtime__v1__psi_stats__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t runtime__v1__psi_stats__pack_to_buffer
+                     (const Runtime__V1__PsiStats *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &runtime__v1__psi_stats__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Runtime__V1__PsiStats *
+       runtime__v1__psi_stats__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Runtime__V1__PsiStats *)
+     protobuf_c_message_unpack (&runtime__v1__psi_stats__descriptor,
+                                allocator, len, data);
+}
+void   runtime__v1__psi_stats__free_unpacked
+                     (Runtime__V1__PsiStats *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &runtime__v1__psi_stats__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 void   runtime__v1__pull_image_request__init
                      (Runtime__V1__PullImageRequest         *message)
 {
@@ -5974,6 +6109,546 @@ void   runtime__v1__stop_pod_sandbox_response__free_unpacked
   assert(message->base.descriptor == &runtime__v1__stop_pod_sandbox_response__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+void   runtime__v1__stream_container_stats_request__init
+                     (Runtime__V1__StreamContainerStatsRequest         *message)
+{
+  static const Runtime__V1__StreamContainerStatsRequest init_value = RUNTIME__V1__STREAM_CONTAINER_STATS_REQUEST__INIT;
+  *message = init_value;
+}
+size_t runtime__v1__stream_container_stats_request__get_packed_size
+                     (const Runtime__V1__StreamContainerStatsRequest *message)
+{
+  assert(message->base.descriptor == &runtime__v1__stream_container_stats_request__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t runtime__v1__stream_container_stats_request__pack
+                     (const Runtime__V1__StreamContainerStatsRequest *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &runtime__v1__stream_container_stats_request__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t runtime__v1__stream_container_stats_request__pack_to_buffer
+                     (const Runtime__V1__StreamContainerStatsRequest *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &runtime__v1__stream_container_stats_request__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Runtime__V1__StreamContainerStatsRequest *
+       runtime__v1__stream_container_stats_request__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Runtime__V1__StreamContainerStatsRequest *)
+     protobuf_c_message_unpack (&runtime__v1__stream_container_stats_request__descriptor,
+                                allocator, len, data);
+}
+void   runtime__v1__stream_container_stats_request__free_unpacked
+                     (Runtime__V1__StreamContainerStatsRequest *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &runtime__v1__stream_container_stats_request__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   runtime__v1__stream_container_stats_response__init
+                     (Runtime__V1__StreamContainerStatsResponse         *message)
+{
+  static const Runtime__V1__StreamContainerStatsResponse init_value = RUNTIME__V1__STREAM_CONTAINER_STATS_RESPONSE__INIT;
+  *message = init_value;
+}
+size_t runtime__v1__stream_container_stats_response__get_packed_size
+                     (const Runtime__V1__StreamContainerStatsResponse *message)
+{
+  assert(message->base.descriptor == &runtime__v1__stream_container_stats_response__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t runtime__v1__stream_container_stats_response__pack
+                     (const Runtime__V1__StreamContainerStatsResponse *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &runtime__v1__stream_container_stats_response__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t runtime__v1__stream_container_stats_response__pack_to_buffer
+                     (const Runtime__V1__StreamContainerStatsResponse *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &runtime__v1__stream_container_stats_response__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Runtime__V1__StreamContainerStatsResponse *
+       runtime__v1__stream_container_stats_response__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Runtime__V1__StreamContainerStatsResponse *)
+     protobuf_c_message_unpack (&runtime__v1__stream_container_stats_response__descriptor,
+                                allocator, len, data);
+}
+void   runtime__v1__stream_container_stats_response__free_unpacked
+                     (Runtime__V1__StreamContainerStatsResponse *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &runtime__v1__stream_container_stats_response__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   runtime__v1__stream_containers_request__init
+                     (Runtime__V1__StreamContainersRequest         *message)
+{
+  static const Runtime__V1__StreamContainersRequest init_value = RUNTIME__V1__STREAM_CONTAINERS_REQUEST__INIT;
+  *message = init_value;
+}
+size_t runtime__v1__stream_containers_request__get_packed_size
+                     (const Runtime__V1__StreamContainersRequest *message)
+{
+  assert(message->base.descriptor == &runtime__v1__stream_containers_request__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t runtime__v1__stream_containers_request__pack
+                     (const Runtime__V1__StreamContainersRequest *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &runtime__v1__stream_containers_request__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t runtime__v1__stream_containers_request__pack_to_buffer
+                     (const Runtime__V1__StreamContainersRequest *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &runtime__v1__stream_containers_request__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Runtime__V1__StreamContainersRequest *
+       runtime__v1__stream_containers_request__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Runtime__V1__StreamContainersRequest *)
+     protobuf_c_message_unpack (&runtime__v1__stream_containers_request__descriptor,
+                                allocator, len, data);
+}
+void   runtime__v1__stream_containers_request__free_unpacked
+                     (Runtime__V1__StreamContainersRequest *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &runtime__v1__stream_containers_request__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   runtime__v1__stream_containers_response__init
+                     (Runtime__V1__StreamContainersResponse         *message)
+{
+  static const Runtime__V1__StreamContainersResponse init_value = RUNTIME__V1__STREAM_CONTAINERS_RESPONSE__INIT;
+  *message = init_value;
+}
+size_t runtime__v1__stream_containers_response__get_packed_size
+                     (const Runtime__V1__StreamContainersResponse *message)
+{
+  assert(message->base.descriptor == &runtime__v1__stream_containers_response__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t runtime__v1__stream_containers_response__pack
+                     (const Runtime__V1__StreamContainersResponse *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &runtime__v1__stream_containers_response__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t runtime__v1__stream_containers_response__pack_to_buffer
+                     (const Runtime__V1__StreamContainersResponse *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &runtime__v1__stream_containers_response__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Runtime__V1__StreamContainersResponse *
+       runtime__v1__stream_containers_response__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Runtime__V1__StreamContainersResponse *)
+     protobuf_c_message_unpack (&runtime__v1__stream_containers_response__descriptor,
+                                allocator, len, data);
+}
+void   runtime__v1__stream_containers_response__free_unpacked
+                     (Runtime__V1__StreamContainersResponse *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &runtime__v1__stream_containers_response__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   runtime__v1__stream_images_request__init
+                     (Runtime__V1__StreamImagesRequest         *message)
+{
+  static const Runtime__V1__StreamImagesRequest init_value = RUNTIME__V1__STREAM_IMAGES_REQUEST__INIT;
+  *message = init_value;
+}
+size_t runtime__v1__stream_images_request__get_packed_size
+                     (const Runtime__V1__StreamImagesRequest *message)
+{
+  assert(message->base.descriptor == &runtime__v1__stream_images_request__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t runtime__v1__stream_images_request__pack
+                     (const Runtime__V1__StreamImagesRequest *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &runtime__v1__stream_images_request__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t runtime__v1__stream_images_request__pack_to_buffer
+                     (const Runtime__V1__StreamImagesRequest *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &runtime__v1__stream_images_request__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Runtime__V1__StreamImagesRequest *
+       runtime__v1__stream_images_request__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Runtime__V1__StreamImagesRequest *)
+     protobuf_c_message_unpack (&runtime__v1__stream_images_request__descriptor,
+                                allocator, len, data);
+}
+void   runtime__v1__stream_images_request__free_unpacked
+                     (Runtime__V1__StreamImagesRequest *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &runtime__v1__stream_images_request__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   runtime__v1__stream_images_response__init
+                     (Runtime__V1__StreamImagesResponse         *message)
+{
+  static const Runtime__V1__StreamImagesResponse init_value = RUNTIME__V1__STREAM_IMAGES_RESPONSE__INIT;
+  *message = init_value;
+}
+size_t runtime__v1__stream_images_response__get_packed_size
+                     (const Runtime__V1__StreamImagesResponse *message)
+{
+  assert(message->base.descriptor == &runtime__v1__stream_images_response__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t runtime__v1__stream_images_response__pack
+                     (const Runtime__V1__StreamImagesResponse *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &runtime__v1__stream_images_response__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t runtime__v1__stream_images_response__pack_to_buffer
+                     (const Runtime__V1__StreamImagesResponse *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &runtime__v1__stream_images_response__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Runtime__V1__StreamImagesResponse *
+       runtime__v1__stream_images_response__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Runtime__V1__StreamImagesResponse *)
+     protobuf_c_message_unpack (&runtime__v1__stream_images_response__descriptor,
+                                allocator, len, data);
+}
+void   runtime__v1__stream_images_response__free_unpacked
+                     (Runtime__V1__StreamImagesResponse *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &runtime__v1__stream_images_response__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   runtime__v1__stream_pod_sandbox_metrics_request__init
+                     (Runtime__V1__StreamPodSandboxMetricsRequest         *message)
+{
+  static const Runtime__V1__StreamPodSandboxMetricsRequest init_value = RUNTIME__V1__STREAM_POD_SANDBOX_METRICS_REQUEST__INIT;
+  *message = init_value;
+}
+size_t runtime__v1__stream_pod_sandbox_metrics_request__get_packed_size
+                     (const Runtime__V1__StreamPodSandboxMetricsRequest *message)
+{
+  assert(message->base.descriptor == &runtime__v1__stream_pod_sandbox_metrics_request__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t runtime__v1__stream_pod_sandbox_metrics_request__pack
+                     (const Runtime__V1__StreamPodSandboxMetricsRequest *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &runtime__v1__stream_pod_sandbox_metrics_request__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t runtime__v1__stream_pod_sandbox_metrics_request__pack_to_buffer
+                     (const Runtime__V1__StreamPodSandboxMetricsRequest *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &runtime__v1__stream_pod_sandbox_metrics_request__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Runtime__V1__StreamPodSandboxMetricsRequest *
+       runtime__v1__stream_pod_sandbox_metrics_request__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Runtime__V1__StreamPodSandboxMetricsRequest *)
+     protobuf_c_message_unpack (&runtime__v1__stream_pod_sandbox_metrics_request__descriptor,
+                                allocator, len, data);
+}
+void   runtime__v1__stream_pod_sandbox_metrics_request__free_unpacked
+                     (Runtime__V1__StreamPodSandboxMetricsRequest *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &runtime__v1__stream_pod_sandbox_metrics_request__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   runtime__v1__stream_pod_sandbox_metrics_response__init
+                     (Runtime__V1__StreamPodSandboxMetricsResponse         *message)
+{
+  static const Runtime__V1__StreamPodSandboxMetricsResponse init_value = RUNTIME__V1__STREAM_POD_SANDBOX_METRICS_RESPONSE__INIT;
+  *message = init_value;
+}
+size_t runtime__v1__stream_pod_sandbox_metrics_response__get_packed_size
+                     (const Runtime__V1__StreamPodSandboxMetricsResponse *message)
+{
+  assert(message->base.descriptor == &runtime__v1__stream_pod_sandbox_metrics_response__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t runtime__v1__stream_pod_sandbox_metrics_response__pack
+                     (const Runtime__V1__StreamPodSandboxMetricsResponse *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &runtime__v1__stream_pod_sandbox_metrics_response__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t runtime__v1__stream_pod_sandbox_metrics_response__pack_to_buffer
+                     (const Runtime__V1__StreamPodSandboxMetricsResponse *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &runtime__v1__stream_pod_sandbox_metrics_response__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Runtime__V1__StreamPodSandboxMetricsResponse *
+       runtime__v1__stream_pod_sandbox_metrics_response__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Runtime__V1__StreamPodSandboxMetricsResponse *)
+     protobuf_c_message_unpack (&runtime__v1__stream_pod_sandbox_metrics_response__descriptor,
+                                allocator, len, data);
+}
+void   runtime__v1__stream_pod_sandbox_metrics_response__free_unpacked
+                     (Runtime__V1__StreamPodSandboxMetricsResponse *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &runtime__v1__stream_pod_sandbox_metrics_response__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   runtime__v1__stream_pod_sandbox_stats_request__init
+                     (Runtime__V1__StreamPodSandboxStatsRequest         *message)
+{
+  static const Runtime__V1__StreamPodSandboxStatsRequest init_value = RUNTIME__V1__STREAM_POD_SANDBOX_STATS_REQUEST__INIT;
+  *message = init_value;
+}
+size_t runtime__v1__stream_pod_sandbox_stats_request__get_packed_size
+                     (const Runtime__V1__StreamPodSandboxStatsRequest *message)
+{
+  assert(message->base.descriptor == &runtime__v1__stream_pod_sandbox_stats_request__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t runtime__v1__stream_pod_sandbox_stats_request__pack
+                     (const Runtime__V1__StreamPodSandboxStatsRequest *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &runtime__v1__stream_pod_sandbox_stats_request__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t runtime__v1__stream_pod_sandbox_stats_request__pack_to_buffer
+                     (const Runtime__V1__StreamPodSandboxStatsRequest *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &runtime__v1__stream_pod_sandbox_stats_request__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Runtime__V1__StreamPodSandboxStatsRequest *
+       runtime__v1__stream_pod_sandbox_stats_request__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Runtime__V1__StreamPodSandboxStatsRequest *)
+     protobuf_c_message_unpack (&runtime__v1__stream_pod_sandbox_stats_request__descriptor,
+                                allocator, len, data);
+}
+void   runtime__v1__stream_pod_sandbox_stats_request__free_unpacked
+                     (Runtime__V1__StreamPodSandboxStatsRequest *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &runtime__v1__stream_pod_sandbox_stats_request__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   runtime__v1__stream_pod_sandbox_stats_response__init
+                     (Runtime__V1__StreamPodSandboxStatsResponse         *message)
+{
+  static const Runtime__V1__StreamPodSandboxStatsResponse init_value = RUNTIME__V1__STREAM_POD_SANDBOX_STATS_RESPONSE__INIT;
+  *message = init_value;
+}
+size_t runtime__v1__stream_pod_sandbox_stats_response__get_packed_size
+                     (const Runtime__V1__StreamPodSandboxStatsResponse *message)
+{
+  assert(message->base.descriptor == &runtime__v1__stream_pod_sandbox_stats_response__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t runtime__v1__stream_pod_sandbox_stats_response__pack
+                     (const Runtime__V1__StreamPodSandboxStatsResponse *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &runtime__v1__stream_pod_sandbox_stats_response__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t runtime__v1__stream_pod_sandbox_stats_response__pack_to_buffer
+                     (const Runtime__V1__StreamPodSandboxStatsResponse *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &runtime__v1__stream_pod_sandbox_stats_response__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Runtime__V1__StreamPodSandboxStatsResponse *
+       runtime__v1__stream_pod_sandbox_stats_response__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Runtime__V1__StreamPodSandboxStatsResponse *)
+     protobuf_c_message_unpack (&runtime__v1__stream_pod_sandbox_stats_response__descriptor,
+                                allocator, len, data);
+}
+void   runtime__v1__stream_pod_sandbox_stats_response__free_unpacked
+                     (Runtime__V1__StreamPodSandboxStatsResponse *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &runtime__v1__stream_pod_sandbox_stats_response__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   runtime__v1__stream_pod_sandboxes_request__init
+                     (Runtime__V1__StreamPodSandboxesRequest         *message)
+{
+  static const Runtime__V1__StreamPodSandboxesRequest init_value = RUNTIME__V1__STREAM_POD_SANDBOXES_REQUEST__INIT;
+  *message = init_value;
+}
+size_t runtime__v1__stream_pod_sandboxes_request__get_packed_size
+                     (const Runtime__V1__StreamPodSandboxesRequest *message)
+{
+  assert(message->base.descriptor == &runtime__v1__stream_pod_sandboxes_request__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t runtime__v1__stream_pod_sandboxes_request__pack
+                     (const Runtime__V1__StreamPodSandboxesRequest *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &runtime__v1__stream_pod_sandboxes_request__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t runtime__v1__stream_pod_sandboxes_request__pack_to_buffer
+                     (const Runtime__V1__StreamPodSandboxesRequest *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &runtime__v1__stream_pod_sandboxes_request__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Runtime__V1__StreamPodSandboxesRequest *
+       runtime__v1__stream_pod_sandboxes_request__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Runtime__V1__StreamPodSandboxesRequest *)
+     protobuf_c_message_unpack (&runtime__v1__stream_pod_sandboxes_request__descriptor,
+                                allocator, len, data);
+}
+void   runtime__v1__stream_pod_sandboxes_request__free_unpacked
+                     (Runtime__V1__StreamPodSandboxesRequest *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &runtime__v1__stream_pod_sandboxes_request__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   runtime__v1__stream_pod_sandboxes_response__init
+                     (Runtime__V1__StreamPodSandboxesResponse         *message)
+{
+  static const Runtime__V1__StreamPodSandboxesResponse init_value = RUNTIME__V1__STREAM_POD_SANDBOXES_RESPONSE__INIT;
+  *message = init_value;
+}
+size_t runtime__v1__stream_pod_sandboxes_response__get_packed_size
+                     (const Runtime__V1__StreamPodSandboxesResponse *message)
+{
+  assert(message->base.descriptor == &runtime__v1__stream_pod_sandboxes_response__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t runtime__v1__stream_pod_sandboxes_response__pack
+                     (const Runtime__V1__StreamPodSandboxesResponse *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &runtime__v1__stream_pod_sandboxes_response__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t runtime__v1__stream_pod_sandboxes_response__pack_to_buffer
+                     (const Runtime__V1__StreamPodSandboxesResponse *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &runtime__v1__stream_pod_sandboxes_response__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Runtime__V1__StreamPodSandboxesResponse *
+       runtime__v1__stream_pod_sandboxes_response__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Runtime__V1__StreamPodSandboxesResponse *)
+     protobuf_c_message_unpack (&runtime__v1__stream_pod_sandboxes_response__descriptor,
+                                allocator, len, data);
+}
+void   runtime__v1__stream_pod_sandboxes_response__free_unpacked
+                     (Runtime__V1__StreamPodSandboxesResponse *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &runtime__v1__stream_pod_sandboxes_response__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 void   runtime__v1__swap_usage__init
                      (Runtime__V1__SwapUsage         *message)
 {
@@ -6158,6 +6833,96 @@ void   runtime__v1__update_container_resources_response__free_unpacked
   if(!message)
     return;
   assert(message->base.descriptor == &runtime__v1__update_container_resources_response__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   runtime__v1__update_pod_sandbox_resources_request__init
+                     (Runtime__V1__UpdatePodSandboxResourcesRequest         *message)
+{
+  static const Runtime__V1__UpdatePodSandboxResourcesRequest init_value = RUNTIME__V1__UPDATE_POD_SANDBOX_RESOURCES_REQUEST__INIT;
+  *message = init_value;
+}
+size_t runtime__v1__update_pod_sandbox_resources_request__get_packed_size
+                     (const Runtime__V1__UpdatePodSandboxResourcesRequest *message)
+{
+  assert(message->base.descriptor == &runtime__v1__update_pod_sandbox_resources_request__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t runtime__v1__update_pod_sandbox_resources_request__pack
+                     (const Runtime__V1__UpdatePodSandboxResourcesRequest *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &runtime__v1__update_pod_sandbox_resources_request__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t runtime__v1__update_pod_sandbox_resources_request__pack_to_buffer
+                     (const Runtime__V1__UpdatePodSandboxResourcesRequest *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &runtime__v1__update_pod_sandbox_resources_request__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Runtime__V1__UpdatePodSandboxResourcesRequest *
+       runtime__v1__update_pod_sandbox_resources_request__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Runtime__V1__UpdatePodSandboxResourcesRequest *)
+     protobuf_c_message_unpack (&runtime__v1__update_pod_sandbox_resources_request__descriptor,
+                                allocator, len, data);
+}
+void   runtime__v1__update_pod_sandbox_resources_request__free_unpacked
+                     (Runtime__V1__UpdatePodSandboxResourcesRequest *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &runtime__v1__update_pod_sandbox_resources_request__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   runtime__v1__update_pod_sandbox_resources_response__init
+                     (Runtime__V1__UpdatePodSandboxResourcesResponse         *message)
+{
+  static const Runtime__V1__UpdatePodSandboxResourcesResponse init_value = RUNTIME__V1__UPDATE_POD_SANDBOX_RESOURCES_RESPONSE__INIT;
+  *message = init_value;
+}
+size_t runtime__v1__update_pod_sandbox_resources_response__get_packed_size
+                     (const Runtime__V1__UpdatePodSandboxResourcesResponse *message)
+{
+  assert(message->base.descriptor == &runtime__v1__update_pod_sandbox_resources_response__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t runtime__v1__update_pod_sandbox_resources_response__pack
+                     (const Runtime__V1__UpdatePodSandboxResourcesResponse *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &runtime__v1__update_pod_sandbox_resources_response__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t runtime__v1__update_pod_sandbox_resources_response__pack_to_buffer
+                     (const Runtime__V1__UpdatePodSandboxResourcesResponse *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &runtime__v1__update_pod_sandbox_resources_response__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Runtime__V1__UpdatePodSandboxResourcesResponse *
+       runtime__v1__update_pod_sandbox_resources_response__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Runtime__V1__UpdatePodSandboxResourcesResponse *)
+     protobuf_c_message_unpack (&runtime__v1__update_pod_sandbox_resources_response__descriptor,
+                                allocator, len, data);
+}
+void   runtime__v1__update_pod_sandbox_resources_response__free_unpacked
+                     (Runtime__V1__UpdatePodSandboxResourcesResponse *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &runtime__v1__update_pod_sandbox_resources_response__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
 void   runtime__v1__update_runtime_config_request__init
@@ -8013,7 +8778,7 @@ const ProtobufCMessageDescriptor runtime__v1__container_config__annotations_entr
   (ProtobufCMessageInit) runtime__v1__container_config__annotations_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor runtime__v1__container_config__field_descriptors[17] =
+static const ProtobufCFieldDescriptor runtime__v1__container_config__field_descriptors[18] =
 {
   {
     "metadata",
@@ -8219,6 +8984,18 @@ static const ProtobufCFieldDescriptor runtime__v1__container_config__field_descr
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "stop_signal",
+    18,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_ENUM,
+    offsetof(Runtime__V1__ContainerConfig, has_stop_signal),
+    offsetof(Runtime__V1__ContainerConfig, stop_signal),
+    &runtime__v1__signal__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned runtime__v1__container_config__field_indices_by_name[] = {
   16,   /* field[16] = CDI_devices */
@@ -8235,6 +9012,7 @@ static const unsigned runtime__v1__container_config__field_indices_by_name[] = {
   6,   /* field[6] = mounts */
   11,   /* field[11] = stdin */
   12,   /* field[12] = stdin_once */
+  17,   /* field[17] = stop_signal */
   13,   /* field[13] = tty */
   15,   /* field[15] = windows */
   4,   /* field[4] = working_dir */
@@ -8242,7 +9020,7 @@ static const unsigned runtime__v1__container_config__field_indices_by_name[] = {
 static const ProtobufCIntRange runtime__v1__container_config__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 17 }
+  { 0, 18 }
 };
 const ProtobufCMessageDescriptor runtime__v1__container_config__descriptor =
 {
@@ -8252,7 +9030,7 @@ const ProtobufCMessageDescriptor runtime__v1__container_config__descriptor =
   "Runtime__V1__ContainerConfig",
   "runtime.v1",
   sizeof(Runtime__V1__ContainerConfig),
-  17,
+  18,
   runtime__v1__container_config__field_descriptors,
   runtime__v1__container_config__field_indices_by_name,
   1,  runtime__v1__container_config__number_ranges,
@@ -8668,7 +9446,7 @@ const ProtobufCMessageDescriptor runtime__v1__container_state_value__descriptor 
   (ProtobufCMessageInit) runtime__v1__container_state_value__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor runtime__v1__container_stats__field_descriptors[5] =
+static const ProtobufCFieldDescriptor runtime__v1__container_stats__field_descriptors[6] =
 {
   {
     "attributes",
@@ -8730,10 +9508,23 @@ static const ProtobufCFieldDescriptor runtime__v1__container_stats__field_descri
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "io",
+    6,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Runtime__V1__ContainerStats, io),
+    &runtime__v1__io_usage__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned runtime__v1__container_stats__field_indices_by_name[] = {
   0,   /* field[0] = attributes */
   1,   /* field[1] = cpu */
+  5,   /* field[5] = io */
   2,   /* field[2] = memory */
   4,   /* field[4] = swap */
   3,   /* field[3] = writable_layer */
@@ -8741,7 +9532,7 @@ static const unsigned runtime__v1__container_stats__field_indices_by_name[] = {
 static const ProtobufCIntRange runtime__v1__container_stats__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 5 }
+  { 0, 6 }
 };
 const ProtobufCMessageDescriptor runtime__v1__container_stats__descriptor =
 {
@@ -8751,7 +9542,7 @@ const ProtobufCMessageDescriptor runtime__v1__container_stats__descriptor =
   "Runtime__V1__ContainerStats",
   "runtime.v1",
   sizeof(Runtime__V1__ContainerStats),
-  5,
+  6,
   runtime__v1__container_stats__field_descriptors,
   runtime__v1__container_stats__field_indices_by_name,
   1,  runtime__v1__container_stats__number_ranges,
@@ -9051,7 +9842,7 @@ const ProtobufCMessageDescriptor runtime__v1__container_status__annotations_entr
   (ProtobufCMessageInit) runtime__v1__container_status__annotations_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor runtime__v1__container_status__field_descriptors[18] =
+static const ProtobufCFieldDescriptor runtime__v1__container_status__field_descriptors[19] =
 {
   {
     "id",
@@ -9269,6 +10060,18 @@ static const ProtobufCFieldDescriptor runtime__v1__container_status__field_descr
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "stop_signal",
+    19,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_ENUM,
+    offsetof(Runtime__V1__ContainerStatus, has_stop_signal),
+    offsetof(Runtime__V1__ContainerStatus, stop_signal),
+    &runtime__v1__signal__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned runtime__v1__container_status__field_indices_by_name[] = {
   12,   /* field[12] = annotations */
@@ -9288,12 +10091,13 @@ static const unsigned runtime__v1__container_status__field_indices_by_name[] = {
   15,   /* field[15] = resources */
   4,   /* field[4] = started_at */
   2,   /* field[2] = state */
+  18,   /* field[18] = stop_signal */
   17,   /* field[17] = user */
 };
 static const ProtobufCIntRange runtime__v1__container_status__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 18 }
+  { 0, 19 }
 };
 const ProtobufCMessageDescriptor runtime__v1__container_status__descriptor =
 {
@@ -9303,7 +10107,7 @@ const ProtobufCMessageDescriptor runtime__v1__container_status__descriptor =
   "Runtime__V1__ContainerStatus",
   "runtime.v1",
   sizeof(Runtime__V1__ContainerStatus),
-  18,
+  19,
   runtime__v1__container_status__field_descriptors,
   runtime__v1__container_status__field_indices_by_name,
   1,  runtime__v1__container_status__number_ranges,
@@ -9501,7 +10305,7 @@ const ProtobufCMessageDescriptor runtime__v1__container_user__descriptor =
   (ProtobufCMessageInit) runtime__v1__container_user__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor runtime__v1__cpu_usage__field_descriptors[3] =
+static const ProtobufCFieldDescriptor runtime__v1__cpu_usage__field_descriptors[4] =
 {
   {
     "timestamp",
@@ -9539,8 +10343,21 @@ static const ProtobufCFieldDescriptor runtime__v1__cpu_usage__field_descriptors[
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "psi",
+    4,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Runtime__V1__CpuUsage, psi),
+    &runtime__v1__psi_stats__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned runtime__v1__cpu_usage__field_indices_by_name[] = {
+  3,   /* field[3] = psi */
   0,   /* field[0] = timestamp */
   1,   /* field[1] = usage_core_nano_seconds */
   2,   /* field[2] = usage_nano_cores */
@@ -9548,7 +10365,7 @@ static const unsigned runtime__v1__cpu_usage__field_indices_by_name[] = {
 static const ProtobufCIntRange runtime__v1__cpu_usage__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 3 }
+  { 0, 4 }
 };
 const ProtobufCMessageDescriptor runtime__v1__cpu_usage__descriptor =
 {
@@ -9558,7 +10375,7 @@ const ProtobufCMessageDescriptor runtime__v1__cpu_usage__descriptor =
   "Runtime__V1__CpuUsage",
   "runtime.v1",
   sizeof(Runtime__V1__CpuUsage),
-  3,
+  4,
   runtime__v1__cpu_usage__field_descriptors,
   runtime__v1__cpu_usage__field_indices_by_name,
   1,  runtime__v1__cpu_usage__number_ranges,
@@ -10599,7 +11416,7 @@ const ProtobufCMessageDescriptor runtime__v1__image_spec__annotations_entry__des
   (ProtobufCMessageInit) runtime__v1__image_spec__annotations_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor runtime__v1__image_spec__field_descriptors[4] =
+static const ProtobufCFieldDescriptor runtime__v1__image_spec__field_descriptors[5] =
 {
   {
     "image",
@@ -10649,10 +11466,23 @@ static const ProtobufCFieldDescriptor runtime__v1__image_spec__field_descriptors
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "image_ref",
+    20,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(Runtime__V1__ImageSpec, image_ref),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned runtime__v1__image_spec__field_indices_by_name[] = {
   1,   /* field[1] = annotations */
   0,   /* field[0] = image */
+  4,   /* field[4] = image_ref */
   3,   /* field[3] = runtime_handler */
   2,   /* field[2] = user_specified_image */
 };
@@ -10660,7 +11490,7 @@ static const ProtobufCIntRange runtime__v1__image_spec__number_ranges[2 + 1] =
 {
   { 1, 0 },
   { 18, 2 },
-  { 0, 4 }
+  { 0, 5 }
 };
 const ProtobufCMessageDescriptor runtime__v1__image_spec__descriptor =
 {
@@ -10670,7 +11500,7 @@ const ProtobufCMessageDescriptor runtime__v1__image_spec__descriptor =
   "Runtime__V1__ImageSpec",
   "runtime.v1",
   sizeof(Runtime__V1__ImageSpec),
-  4,
+  5,
   runtime__v1__image_spec__field_descriptors,
   runtime__v1__image_spec__field_indices_by_name,
   2,  runtime__v1__image_spec__number_ranges,
@@ -10868,6 +11698,57 @@ const ProtobufCMessageDescriptor runtime__v1__int64_value__descriptor =
   (ProtobufCMessageInit) runtime__v1__int64_value__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
+static const ProtobufCFieldDescriptor runtime__v1__io_usage__field_descriptors[2] =
+{
+  {
+    "timestamp",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_INT64,
+    offsetof(Runtime__V1__IoUsage, has_timestamp),
+    offsetof(Runtime__V1__IoUsage, timestamp),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "psi",
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Runtime__V1__IoUsage, psi),
+    &runtime__v1__psi_stats__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned runtime__v1__io_usage__field_indices_by_name[] = {
+  1,   /* field[1] = psi */
+  0,   /* field[0] = timestamp */
+};
+static const ProtobufCIntRange runtime__v1__io_usage__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor runtime__v1__io_usage__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "runtime.v1.IoUsage",
+  "IoUsage",
+  "Runtime__V1__IoUsage",
+  "runtime.v1",
+  sizeof(Runtime__V1__IoUsage),
+  2,
+  runtime__v1__io_usage__field_descriptors,
+  runtime__v1__io_usage__field_indices_by_name,
+  1,  runtime__v1__io_usage__number_ranges,
+  (ProtobufCMessageInit) runtime__v1__io_usage__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
 static const ProtobufCFieldDescriptor runtime__v1__key_value__field_descriptors[2] =
 {
   {
@@ -10886,8 +11767,8 @@ static const ProtobufCFieldDescriptor runtime__v1__key_value__field_descriptors[
     "value",
     2,
     PROTOBUF_C_LABEL_OPTIONAL,
-    PROTOBUF_C_TYPE_STRING,
-    0,   /* quantifier_offset */
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Runtime__V1__KeyValue, has_value),
     offsetof(Runtime__V1__KeyValue, value),
     NULL,
     NULL,
@@ -11627,7 +12508,7 @@ const ProtobufCMessageDescriptor runtime__v1__linux_pod_sandbox_config__descript
   (ProtobufCMessageInit) runtime__v1__linux_pod_sandbox_config__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor runtime__v1__linux_pod_sandbox_stats__field_descriptors[5] =
+static const ProtobufCFieldDescriptor runtime__v1__linux_pod_sandbox_stats__field_descriptors[6] =
 {
   {
     "cpu",
@@ -11689,10 +12570,23 @@ static const ProtobufCFieldDescriptor runtime__v1__linux_pod_sandbox_stats__fiel
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "io",
+    6,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Runtime__V1__LinuxPodSandboxStats, io),
+    &runtime__v1__io_usage__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned runtime__v1__linux_pod_sandbox_stats__field_indices_by_name[] = {
   4,   /* field[4] = containers */
   0,   /* field[0] = cpu */
+  5,   /* field[5] = io */
   1,   /* field[1] = memory */
   2,   /* field[2] = network */
   3,   /* field[3] = process */
@@ -11700,7 +12594,7 @@ static const unsigned runtime__v1__linux_pod_sandbox_stats__field_indices_by_nam
 static const ProtobufCIntRange runtime__v1__linux_pod_sandbox_stats__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 5 }
+  { 0, 6 }
 };
 const ProtobufCMessageDescriptor runtime__v1__linux_pod_sandbox_stats__descriptor =
 {
@@ -11710,7 +12604,7 @@ const ProtobufCMessageDescriptor runtime__v1__linux_pod_sandbox_stats__descripto
   "Runtime__V1__LinuxPodSandboxStats",
   "runtime.v1",
   sizeof(Runtime__V1__LinuxPodSandboxStats),
-  5,
+  6,
   runtime__v1__linux_pod_sandbox_stats__field_descriptors,
   runtime__v1__linux_pod_sandbox_stats__field_indices_by_name,
   1,  runtime__v1__linux_pod_sandbox_stats__number_ranges,
@@ -12453,7 +13347,7 @@ const ProtobufCMessageDescriptor runtime__v1__list_pod_sandbox_stats_response__d
   (ProtobufCMessageInit) runtime__v1__list_pod_sandbox_stats_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor runtime__v1__memory_usage__field_descriptors[7] =
+static const ProtobufCFieldDescriptor runtime__v1__memory_usage__field_descriptors[8] =
 {
   {
     "timestamp",
@@ -12539,11 +13433,24 @@ static const ProtobufCFieldDescriptor runtime__v1__memory_usage__field_descripto
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "psi",
+    8,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Runtime__V1__MemoryUsage, psi),
+    &runtime__v1__psi_stats__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned runtime__v1__memory_usage__field_indices_by_name[] = {
   2,   /* field[2] = available_bytes */
   6,   /* field[6] = major_page_faults */
   5,   /* field[5] = page_faults */
+  7,   /* field[7] = psi */
   4,   /* field[4] = rss_bytes */
   0,   /* field[0] = timestamp */
   3,   /* field[3] = usage_bytes */
@@ -12552,7 +13459,7 @@ static const unsigned runtime__v1__memory_usage__field_indices_by_name[] = {
 static const ProtobufCIntRange runtime__v1__memory_usage__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 7 }
+  { 0, 8 }
 };
 const ProtobufCMessageDescriptor runtime__v1__memory_usage__descriptor =
 {
@@ -12562,7 +13469,7 @@ const ProtobufCMessageDescriptor runtime__v1__memory_usage__descriptor =
   "Runtime__V1__MemoryUsage",
   "runtime.v1",
   sizeof(Runtime__V1__MemoryUsage),
-  7,
+  8,
   runtime__v1__memory_usage__field_descriptors,
   runtime__v1__memory_usage__field_indices_by_name,
   1,  runtime__v1__memory_usage__number_ranges,
@@ -12723,7 +13630,7 @@ const ProtobufCMessageDescriptor runtime__v1__metric_descriptor__descriptor =
   (ProtobufCMessageInit) runtime__v1__metric_descriptor__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor runtime__v1__mount__field_descriptors[9] =
+static const ProtobufCFieldDescriptor runtime__v1__mount__field_descriptors[10] =
 {
   {
     "container_path",
@@ -12833,12 +13740,25 @@ static const ProtobufCFieldDescriptor runtime__v1__mount__field_descriptors[9] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "image_sub_path",
+    10,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(Runtime__V1__Mount, image_sub_path),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned runtime__v1__mount__field_indices_by_name[] = {
   0,   /* field[0] = container_path */
   6,   /* field[6] = gidMappings */
   1,   /* field[1] = host_path */
   8,   /* field[8] = image */
+  9,   /* field[9] = image_sub_path */
   4,   /* field[4] = propagation */
   2,   /* field[2] = readonly */
   7,   /* field[7] = recursive_read_only */
@@ -12848,7 +13768,7 @@ static const unsigned runtime__v1__mount__field_indices_by_name[] = {
 static const ProtobufCIntRange runtime__v1__mount__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 9 }
+  { 0, 10 }
 };
 const ProtobufCMessageDescriptor runtime__v1__mount__descriptor =
 {
@@ -12858,7 +13778,7 @@ const ProtobufCMessageDescriptor runtime__v1__mount__descriptor =
   "Runtime__V1__Mount",
   "runtime.v1",
   sizeof(Runtime__V1__Mount),
-  9,
+  10,
   runtime__v1__mount__field_descriptors,
   runtime__v1__mount__field_indices_by_name,
   1,  runtime__v1__mount__number_ranges,
@@ -15091,6 +16011,134 @@ const ProtobufCMessageDescriptor runtime__v1__process_usage__descriptor =
   (ProtobufCMessageInit) runtime__v1__process_usage__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
+static const ProtobufCFieldDescriptor runtime__v1__psi_data__field_descriptors[4] =
+{
+  {
+    "total",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT64,
+    offsetof(Runtime__V1__PsiData, has_total),
+    offsetof(Runtime__V1__PsiData, total),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "avg10",
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_DOUBLE,
+    offsetof(Runtime__V1__PsiData, has_avg10),
+    offsetof(Runtime__V1__PsiData, avg10),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "avg60",
+    3,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_DOUBLE,
+    offsetof(Runtime__V1__PsiData, has_avg60),
+    offsetof(Runtime__V1__PsiData, avg60),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "avg300",
+    4,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_DOUBLE,
+    offsetof(Runtime__V1__PsiData, has_avg300),
+    offsetof(Runtime__V1__PsiData, avg300),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned runtime__v1__psi_data__field_indices_by_name[] = {
+  1,   /* field[1] = avg10 */
+  3,   /* field[3] = avg300 */
+  2,   /* field[2] = avg60 */
+  0,   /* field[0] = total */
+};
+static const ProtobufCIntRange runtime__v1__psi_data__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 4 }
+};
+const ProtobufCMessageDescriptor runtime__v1__psi_data__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "runtime.v1.PsiData",
+  "PsiData",
+  "Runtime__V1__PsiData",
+  "runtime.v1",
+  sizeof(Runtime__V1__PsiData),
+  4,
+  runtime__v1__psi_data__field_descriptors,
+  runtime__v1__psi_data__field_indices_by_name,
+  1,  runtime__v1__psi_data__number_ranges,
+  (ProtobufCMessageInit) runtime__v1__psi_data__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor runtime__v1__psi_stats__field_descriptors[2] =
+{
+  {
+    "full",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Runtime__V1__PsiStats, full),
+    &runtime__v1__psi_data__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "some",
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Runtime__V1__PsiStats, some),
+    &runtime__v1__psi_data__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned runtime__v1__psi_stats__field_indices_by_name[] = {
+  0,   /* field[0] = full */
+  1,   /* field[1] = some */
+};
+static const ProtobufCIntRange runtime__v1__psi_stats__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor runtime__v1__psi_stats__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "runtime.v1.PsiStats",
+  "PsiStats",
+  "Runtime__V1__PsiStats",
+  "runtime.v1",
+  sizeof(Runtime__V1__PsiStats),
+  2,
+  runtime__v1__psi_stats__field_descriptors,
+  runtime__v1__psi_stats__field_indices_by_name,
+  1,  runtime__v1__psi_stats__number_ranges,
+  (ProtobufCMessageInit) runtime__v1__psi_stats__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
 static const ProtobufCFieldDescriptor runtime__v1__pull_image_request__field_descriptors[3] =
 {
   {
@@ -15677,7 +16725,7 @@ const ProtobufCMessageDescriptor runtime__v1__runtime_config_response__descripto
   (ProtobufCMessageInit) runtime__v1__runtime_config_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor runtime__v1__runtime_features__field_descriptors[1] =
+static const ProtobufCFieldDescriptor runtime__v1__runtime_features__field_descriptors[2] =
 {
   {
     "supplemental_groups_policy",
@@ -15691,14 +16739,27 @@ static const ProtobufCFieldDescriptor runtime__v1__runtime_features__field_descr
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "user_namespaces_host_network",
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(Runtime__V1__RuntimeFeatures, has_user_namespaces_host_network),
+    offsetof(Runtime__V1__RuntimeFeatures, user_namespaces_host_network),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned runtime__v1__runtime_features__field_indices_by_name[] = {
   0,   /* field[0] = supplemental_groups_policy */
+  1,   /* field[1] = user_namespaces_host_network */
 };
 static const ProtobufCIntRange runtime__v1__runtime_features__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 1 }
+  { 0, 2 }
 };
 const ProtobufCMessageDescriptor runtime__v1__runtime_features__descriptor =
 {
@@ -15708,7 +16769,7 @@ const ProtobufCMessageDescriptor runtime__v1__runtime_features__descriptor =
   "Runtime__V1__RuntimeFeatures",
   "runtime.v1",
   sizeof(Runtime__V1__RuntimeFeatures),
-  1,
+  2,
   runtime__v1__runtime_features__field_descriptors,
   runtime__v1__runtime_features__field_indices_by_name,
   1,  runtime__v1__runtime_features__number_ranges,
@@ -16360,6 +17421,442 @@ const ProtobufCMessageDescriptor runtime__v1__stop_pod_sandbox_response__descrip
   (ProtobufCMessageInit) runtime__v1__stop_pod_sandbox_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
+static const ProtobufCFieldDescriptor runtime__v1__stream_container_stats_request__field_descriptors[1] =
+{
+  {
+    "filter",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Runtime__V1__StreamContainerStatsRequest, filter),
+    &runtime__v1__container_stats_filter__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned runtime__v1__stream_container_stats_request__field_indices_by_name[] = {
+  0,   /* field[0] = filter */
+};
+static const ProtobufCIntRange runtime__v1__stream_container_stats_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor runtime__v1__stream_container_stats_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "runtime.v1.StreamContainerStatsRequest",
+  "StreamContainerStatsRequest",
+  "Runtime__V1__StreamContainerStatsRequest",
+  "runtime.v1",
+  sizeof(Runtime__V1__StreamContainerStatsRequest),
+  1,
+  runtime__v1__stream_container_stats_request__field_descriptors,
+  runtime__v1__stream_container_stats_request__field_indices_by_name,
+  1,  runtime__v1__stream_container_stats_request__number_ranges,
+  (ProtobufCMessageInit) runtime__v1__stream_container_stats_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor runtime__v1__stream_container_stats_response__field_descriptors[1] =
+{
+  {
+    "container_stats",
+    1,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Runtime__V1__StreamContainerStatsResponse, n_container_stats),
+    offsetof(Runtime__V1__StreamContainerStatsResponse, container_stats),
+    &runtime__v1__container_stats__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned runtime__v1__stream_container_stats_response__field_indices_by_name[] = {
+  0,   /* field[0] = container_stats */
+};
+static const ProtobufCIntRange runtime__v1__stream_container_stats_response__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor runtime__v1__stream_container_stats_response__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "runtime.v1.StreamContainerStatsResponse",
+  "StreamContainerStatsResponse",
+  "Runtime__V1__StreamContainerStatsResponse",
+  "runtime.v1",
+  sizeof(Runtime__V1__StreamContainerStatsResponse),
+  1,
+  runtime__v1__stream_container_stats_response__field_descriptors,
+  runtime__v1__stream_container_stats_response__field_indices_by_name,
+  1,  runtime__v1__stream_container_stats_response__number_ranges,
+  (ProtobufCMessageInit) runtime__v1__stream_container_stats_response__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor runtime__v1__stream_containers_request__field_descriptors[1] =
+{
+  {
+    "filter",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Runtime__V1__StreamContainersRequest, filter),
+    &runtime__v1__container_filter__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned runtime__v1__stream_containers_request__field_indices_by_name[] = {
+  0,   /* field[0] = filter */
+};
+static const ProtobufCIntRange runtime__v1__stream_containers_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor runtime__v1__stream_containers_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "runtime.v1.StreamContainersRequest",
+  "StreamContainersRequest",
+  "Runtime__V1__StreamContainersRequest",
+  "runtime.v1",
+  sizeof(Runtime__V1__StreamContainersRequest),
+  1,
+  runtime__v1__stream_containers_request__field_descriptors,
+  runtime__v1__stream_containers_request__field_indices_by_name,
+  1,  runtime__v1__stream_containers_request__number_ranges,
+  (ProtobufCMessageInit) runtime__v1__stream_containers_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor runtime__v1__stream_containers_response__field_descriptors[1] =
+{
+  {
+    "containers",
+    1,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Runtime__V1__StreamContainersResponse, n_containers),
+    offsetof(Runtime__V1__StreamContainersResponse, containers),
+    &runtime__v1__container__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned runtime__v1__stream_containers_response__field_indices_by_name[] = {
+  0,   /* field[0] = containers */
+};
+static const ProtobufCIntRange runtime__v1__stream_containers_response__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor runtime__v1__stream_containers_response__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "runtime.v1.StreamContainersResponse",
+  "StreamContainersResponse",
+  "Runtime__V1__StreamContainersResponse",
+  "runtime.v1",
+  sizeof(Runtime__V1__StreamContainersResponse),
+  1,
+  runtime__v1__stream_containers_response__field_descriptors,
+  runtime__v1__stream_containers_response__field_indices_by_name,
+  1,  runtime__v1__stream_containers_response__number_ranges,
+  (ProtobufCMessageInit) runtime__v1__stream_containers_response__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor runtime__v1__stream_images_request__field_descriptors[1] =
+{
+  {
+    "filter",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Runtime__V1__StreamImagesRequest, filter),
+    &runtime__v1__image_filter__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned runtime__v1__stream_images_request__field_indices_by_name[] = {
+  0,   /* field[0] = filter */
+};
+static const ProtobufCIntRange runtime__v1__stream_images_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor runtime__v1__stream_images_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "runtime.v1.StreamImagesRequest",
+  "StreamImagesRequest",
+  "Runtime__V1__StreamImagesRequest",
+  "runtime.v1",
+  sizeof(Runtime__V1__StreamImagesRequest),
+  1,
+  runtime__v1__stream_images_request__field_descriptors,
+  runtime__v1__stream_images_request__field_indices_by_name,
+  1,  runtime__v1__stream_images_request__number_ranges,
+  (ProtobufCMessageInit) runtime__v1__stream_images_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor runtime__v1__stream_images_response__field_descriptors[1] =
+{
+  {
+    "images",
+    1,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Runtime__V1__StreamImagesResponse, n_images),
+    offsetof(Runtime__V1__StreamImagesResponse, images),
+    &runtime__v1__image__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned runtime__v1__stream_images_response__field_indices_by_name[] = {
+  0,   /* field[0] = images */
+};
+static const ProtobufCIntRange runtime__v1__stream_images_response__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor runtime__v1__stream_images_response__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "runtime.v1.StreamImagesResponse",
+  "StreamImagesResponse",
+  "Runtime__V1__StreamImagesResponse",
+  "runtime.v1",
+  sizeof(Runtime__V1__StreamImagesResponse),
+  1,
+  runtime__v1__stream_images_response__field_descriptors,
+  runtime__v1__stream_images_response__field_indices_by_name,
+  1,  runtime__v1__stream_images_response__number_ranges,
+  (ProtobufCMessageInit) runtime__v1__stream_images_response__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+#define runtime__v1__stream_pod_sandbox_metrics_request__field_descriptors NULL
+#define runtime__v1__stream_pod_sandbox_metrics_request__field_indices_by_name NULL
+#define runtime__v1__stream_pod_sandbox_metrics_request__number_ranges NULL
+const ProtobufCMessageDescriptor runtime__v1__stream_pod_sandbox_metrics_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "runtime.v1.StreamPodSandboxMetricsRequest",
+  "StreamPodSandboxMetricsRequest",
+  "Runtime__V1__StreamPodSandboxMetricsRequest",
+  "runtime.v1",
+  sizeof(Runtime__V1__StreamPodSandboxMetricsRequest),
+  0,
+  runtime__v1__stream_pod_sandbox_metrics_request__field_descriptors,
+  runtime__v1__stream_pod_sandbox_metrics_request__field_indices_by_name,
+  0,  runtime__v1__stream_pod_sandbox_metrics_request__number_ranges,
+  (ProtobufCMessageInit) runtime__v1__stream_pod_sandbox_metrics_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor runtime__v1__stream_pod_sandbox_metrics_response__field_descriptors[1] =
+{
+  {
+    "pod_sandbox_metrics",
+    1,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Runtime__V1__StreamPodSandboxMetricsResponse, n_pod_sandbox_metrics),
+    offsetof(Runtime__V1__StreamPodSandboxMetricsResponse, pod_sandbox_metrics),
+    &runtime__v1__pod_sandbox_metrics__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned runtime__v1__stream_pod_sandbox_metrics_response__field_indices_by_name[] = {
+  0,   /* field[0] = pod_sandbox_metrics */
+};
+static const ProtobufCIntRange runtime__v1__stream_pod_sandbox_metrics_response__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor runtime__v1__stream_pod_sandbox_metrics_response__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "runtime.v1.StreamPodSandboxMetricsResponse",
+  "StreamPodSandboxMetricsResponse",
+  "Runtime__V1__StreamPodSandboxMetricsResponse",
+  "runtime.v1",
+  sizeof(Runtime__V1__StreamPodSandboxMetricsResponse),
+  1,
+  runtime__v1__stream_pod_sandbox_metrics_response__field_descriptors,
+  runtime__v1__stream_pod_sandbox_metrics_response__field_indices_by_name,
+  1,  runtime__v1__stream_pod_sandbox_metrics_response__number_ranges,
+  (ProtobufCMessageInit) runtime__v1__stream_pod_sandbox_metrics_response__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor runtime__v1__stream_pod_sandbox_stats_request__field_descriptors[1] =
+{
+  {
+    "filter",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Runtime__V1__StreamPodSandboxStatsRequest, filter),
+    &runtime__v1__pod_sandbox_stats_filter__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned runtime__v1__stream_pod_sandbox_stats_request__field_indices_by_name[] = {
+  0,   /* field[0] = filter */
+};
+static const ProtobufCIntRange runtime__v1__stream_pod_sandbox_stats_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor runtime__v1__stream_pod_sandbox_stats_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "runtime.v1.StreamPodSandboxStatsRequest",
+  "StreamPodSandboxStatsRequest",
+  "Runtime__V1__StreamPodSandboxStatsRequest",
+  "runtime.v1",
+  sizeof(Runtime__V1__StreamPodSandboxStatsRequest),
+  1,
+  runtime__v1__stream_pod_sandbox_stats_request__field_descriptors,
+  runtime__v1__stream_pod_sandbox_stats_request__field_indices_by_name,
+  1,  runtime__v1__stream_pod_sandbox_stats_request__number_ranges,
+  (ProtobufCMessageInit) runtime__v1__stream_pod_sandbox_stats_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor runtime__v1__stream_pod_sandbox_stats_response__field_descriptors[1] =
+{
+  {
+    "pod_sandbox_stats",
+    1,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Runtime__V1__StreamPodSandboxStatsResponse, n_pod_sandbox_stats),
+    offsetof(Runtime__V1__StreamPodSandboxStatsResponse, pod_sandbox_stats),
+    &runtime__v1__pod_sandbox_stats__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned runtime__v1__stream_pod_sandbox_stats_response__field_indices_by_name[] = {
+  0,   /* field[0] = pod_sandbox_stats */
+};
+static const ProtobufCIntRange runtime__v1__stream_pod_sandbox_stats_response__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor runtime__v1__stream_pod_sandbox_stats_response__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "runtime.v1.StreamPodSandboxStatsResponse",
+  "StreamPodSandboxStatsResponse",
+  "Runtime__V1__StreamPodSandboxStatsResponse",
+  "runtime.v1",
+  sizeof(Runtime__V1__StreamPodSandboxStatsResponse),
+  1,
+  runtime__v1__stream_pod_sandbox_stats_response__field_descriptors,
+  runtime__v1__stream_pod_sandbox_stats_response__field_indices_by_name,
+  1,  runtime__v1__stream_pod_sandbox_stats_response__number_ranges,
+  (ProtobufCMessageInit) runtime__v1__stream_pod_sandbox_stats_response__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor runtime__v1__stream_pod_sandboxes_request__field_descriptors[1] =
+{
+  {
+    "filter",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Runtime__V1__StreamPodSandboxesRequest, filter),
+    &runtime__v1__pod_sandbox_filter__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned runtime__v1__stream_pod_sandboxes_request__field_indices_by_name[] = {
+  0,   /* field[0] = filter */
+};
+static const ProtobufCIntRange runtime__v1__stream_pod_sandboxes_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor runtime__v1__stream_pod_sandboxes_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "runtime.v1.StreamPodSandboxesRequest",
+  "StreamPodSandboxesRequest",
+  "Runtime__V1__StreamPodSandboxesRequest",
+  "runtime.v1",
+  sizeof(Runtime__V1__StreamPodSandboxesRequest),
+  1,
+  runtime__v1__stream_pod_sandboxes_request__field_descriptors,
+  runtime__v1__stream_pod_sandboxes_request__field_indices_by_name,
+  1,  runtime__v1__stream_pod_sandboxes_request__number_ranges,
+  (ProtobufCMessageInit) runtime__v1__stream_pod_sandboxes_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor runtime__v1__stream_pod_sandboxes_response__field_descriptors[1] =
+{
+  {
+    "pod_sandboxes",
+    1,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Runtime__V1__StreamPodSandboxesResponse, n_pod_sandboxes),
+    offsetof(Runtime__V1__StreamPodSandboxesResponse, pod_sandboxes),
+    &runtime__v1__pod_sandbox__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned runtime__v1__stream_pod_sandboxes_response__field_indices_by_name[] = {
+  0,   /* field[0] = pod_sandboxes */
+};
+static const ProtobufCIntRange runtime__v1__stream_pod_sandboxes_response__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor runtime__v1__stream_pod_sandboxes_response__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "runtime.v1.StreamPodSandboxesResponse",
+  "StreamPodSandboxesResponse",
+  "Runtime__V1__StreamPodSandboxesResponse",
+  "runtime.v1",
+  sizeof(Runtime__V1__StreamPodSandboxesResponse),
+  1,
+  runtime__v1__stream_pod_sandboxes_response__field_descriptors,
+  runtime__v1__stream_pod_sandboxes_response__field_indices_by_name,
+  1,  runtime__v1__stream_pod_sandboxes_response__number_ranges,
+  (ProtobufCMessageInit) runtime__v1__stream_pod_sandboxes_response__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
 static const ProtobufCFieldDescriptor runtime__v1__swap_usage__field_descriptors[3] =
 {
   {
@@ -16606,6 +18103,88 @@ const ProtobufCMessageDescriptor runtime__v1__update_container_resources_respons
   runtime__v1__update_container_resources_response__field_indices_by_name,
   0,  runtime__v1__update_container_resources_response__number_ranges,
   (ProtobufCMessageInit) runtime__v1__update_container_resources_response__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor runtime__v1__update_pod_sandbox_resources_request__field_descriptors[3] =
+{
+  {
+    "pod_sandbox_id",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(Runtime__V1__UpdatePodSandboxResourcesRequest, pod_sandbox_id),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "overhead",
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Runtime__V1__UpdatePodSandboxResourcesRequest, overhead),
+    &runtime__v1__linux_container_resources__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "resources",
+    3,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Runtime__V1__UpdatePodSandboxResourcesRequest, resources),
+    &runtime__v1__linux_container_resources__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned runtime__v1__update_pod_sandbox_resources_request__field_indices_by_name[] = {
+  1,   /* field[1] = overhead */
+  0,   /* field[0] = pod_sandbox_id */
+  2,   /* field[2] = resources */
+};
+static const ProtobufCIntRange runtime__v1__update_pod_sandbox_resources_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor runtime__v1__update_pod_sandbox_resources_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "runtime.v1.UpdatePodSandboxResourcesRequest",
+  "UpdatePodSandboxResourcesRequest",
+  "Runtime__V1__UpdatePodSandboxResourcesRequest",
+  "runtime.v1",
+  sizeof(Runtime__V1__UpdatePodSandboxResourcesRequest),
+  3,
+  runtime__v1__update_pod_sandbox_resources_request__field_descriptors,
+  runtime__v1__update_pod_sandbox_resources_request__field_indices_by_name,
+  1,  runtime__v1__update_pod_sandbox_resources_request__number_ranges,
+  (ProtobufCMessageInit) runtime__v1__update_pod_sandbox_resources_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+#define runtime__v1__update_pod_sandbox_resources_response__field_descriptors NULL
+#define runtime__v1__update_pod_sandbox_resources_response__field_indices_by_name NULL
+#define runtime__v1__update_pod_sandbox_resources_response__number_ranges NULL
+const ProtobufCMessageDescriptor runtime__v1__update_pod_sandbox_resources_response__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "runtime.v1.UpdatePodSandboxResourcesResponse",
+  "UpdatePodSandboxResourcesResponse",
+  "Runtime__V1__UpdatePodSandboxResourcesResponse",
+  "runtime.v1",
+  sizeof(Runtime__V1__UpdatePodSandboxResourcesResponse),
+  0,
+  runtime__v1__update_pod_sandbox_resources_response__field_descriptors,
+  runtime__v1__update_pod_sandbox_resources_response__field_indices_by_name,
+  0,  runtime__v1__update_pod_sandbox_resources_response__number_ranges,
+  (ProtobufCMessageInit) runtime__v1__update_pod_sandbox_resources_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor runtime__v1__update_runtime_config_request__field_descriptors[1] =
@@ -18095,6 +19674,162 @@ const ProtobufCEnumDescriptor runtime__v1__protocol__descriptor =
   runtime__v1__protocol__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
+static const ProtobufCEnumValue runtime__v1__signal__enum_values_by_number[66] =
+{
+  { "RUNTIME_DEFAULT", "RUNTIME__V1__SIGNAL__RUNTIME_DEFAULT", 0 },
+  { "SIGABRT", "RUNTIME__V1__SIGNAL__SIGABRT", 1 },
+  { "SIGALRM", "RUNTIME__V1__SIGNAL__SIGALRM", 2 },
+  { "SIGBUS", "RUNTIME__V1__SIGNAL__SIGBUS", 3 },
+  { "SIGCHLD", "RUNTIME__V1__SIGNAL__SIGCHLD", 4 },
+  { "SIGCLD", "RUNTIME__V1__SIGNAL__SIGCLD", 5 },
+  { "SIGCONT", "RUNTIME__V1__SIGNAL__SIGCONT", 6 },
+  { "SIGFPE", "RUNTIME__V1__SIGNAL__SIGFPE", 7 },
+  { "SIGHUP", "RUNTIME__V1__SIGNAL__SIGHUP", 8 },
+  { "SIGILL", "RUNTIME__V1__SIGNAL__SIGILL", 9 },
+  { "SIGINT", "RUNTIME__V1__SIGNAL__SIGINT", 10 },
+  { "SIGIO", "RUNTIME__V1__SIGNAL__SIGIO", 11 },
+  { "SIGIOT", "RUNTIME__V1__SIGNAL__SIGIOT", 12 },
+  { "SIGKILL", "RUNTIME__V1__SIGNAL__SIGKILL", 13 },
+  { "SIGPIPE", "RUNTIME__V1__SIGNAL__SIGPIPE", 14 },
+  { "SIGPOLL", "RUNTIME__V1__SIGNAL__SIGPOLL", 15 },
+  { "SIGPROF", "RUNTIME__V1__SIGNAL__SIGPROF", 16 },
+  { "SIGPWR", "RUNTIME__V1__SIGNAL__SIGPWR", 17 },
+  { "SIGQUIT", "RUNTIME__V1__SIGNAL__SIGQUIT", 18 },
+  { "SIGSEGV", "RUNTIME__V1__SIGNAL__SIGSEGV", 19 },
+  { "SIGSTKFLT", "RUNTIME__V1__SIGNAL__SIGSTKFLT", 20 },
+  { "SIGSTOP", "RUNTIME__V1__SIGNAL__SIGSTOP", 21 },
+  { "SIGSYS", "RUNTIME__V1__SIGNAL__SIGSYS", 22 },
+  { "SIGTERM", "RUNTIME__V1__SIGNAL__SIGTERM", 23 },
+  { "SIGTRAP", "RUNTIME__V1__SIGNAL__SIGTRAP", 24 },
+  { "SIGTSTP", "RUNTIME__V1__SIGNAL__SIGTSTP", 25 },
+  { "SIGTTIN", "RUNTIME__V1__SIGNAL__SIGTTIN", 26 },
+  { "SIGTTOU", "RUNTIME__V1__SIGNAL__SIGTTOU", 27 },
+  { "SIGURG", "RUNTIME__V1__SIGNAL__SIGURG", 28 },
+  { "SIGUSR1", "RUNTIME__V1__SIGNAL__SIGUSR1", 29 },
+  { "SIGUSR2", "RUNTIME__V1__SIGNAL__SIGUSR2", 30 },
+  { "SIGVTALRM", "RUNTIME__V1__SIGNAL__SIGVTALRM", 31 },
+  { "SIGWINCH", "RUNTIME__V1__SIGNAL__SIGWINCH", 32 },
+  { "SIGXCPU", "RUNTIME__V1__SIGNAL__SIGXCPU", 33 },
+  { "SIGXFSZ", "RUNTIME__V1__SIGNAL__SIGXFSZ", 34 },
+  { "SIGRTMIN", "RUNTIME__V1__SIGNAL__SIGRTMIN", 35 },
+  { "SIGRTMINPLUS1", "RUNTIME__V1__SIGNAL__SIGRTMINPLUS1", 36 },
+  { "SIGRTMINPLUS2", "RUNTIME__V1__SIGNAL__SIGRTMINPLUS2", 37 },
+  { "SIGRTMINPLUS3", "RUNTIME__V1__SIGNAL__SIGRTMINPLUS3", 38 },
+  { "SIGRTMINPLUS4", "RUNTIME__V1__SIGNAL__SIGRTMINPLUS4", 39 },
+  { "SIGRTMINPLUS5", "RUNTIME__V1__SIGNAL__SIGRTMINPLUS5", 40 },
+  { "SIGRTMINPLUS6", "RUNTIME__V1__SIGNAL__SIGRTMINPLUS6", 41 },
+  { "SIGRTMINPLUS7", "RUNTIME__V1__SIGNAL__SIGRTMINPLUS7", 42 },
+  { "SIGRTMINPLUS8", "RUNTIME__V1__SIGNAL__SIGRTMINPLUS8", 43 },
+  { "SIGRTMINPLUS9", "RUNTIME__V1__SIGNAL__SIGRTMINPLUS9", 44 },
+  { "SIGRTMINPLUS10", "RUNTIME__V1__SIGNAL__SIGRTMINPLUS10", 45 },
+  { "SIGRTMINPLUS11", "RUNTIME__V1__SIGNAL__SIGRTMINPLUS11", 46 },
+  { "SIGRTMINPLUS12", "RUNTIME__V1__SIGNAL__SIGRTMINPLUS12", 47 },
+  { "SIGRTMINPLUS13", "RUNTIME__V1__SIGNAL__SIGRTMINPLUS13", 48 },
+  { "SIGRTMINPLUS14", "RUNTIME__V1__SIGNAL__SIGRTMINPLUS14", 49 },
+  { "SIGRTMINPLUS15", "RUNTIME__V1__SIGNAL__SIGRTMINPLUS15", 50 },
+  { "SIGRTMAXMINUS14", "RUNTIME__V1__SIGNAL__SIGRTMAXMINUS14", 51 },
+  { "SIGRTMAXMINUS13", "RUNTIME__V1__SIGNAL__SIGRTMAXMINUS13", 52 },
+  { "SIGRTMAXMINUS12", "RUNTIME__V1__SIGNAL__SIGRTMAXMINUS12", 53 },
+  { "SIGRTMAXMINUS11", "RUNTIME__V1__SIGNAL__SIGRTMAXMINUS11", 54 },
+  { "SIGRTMAXMINUS10", "RUNTIME__V1__SIGNAL__SIGRTMAXMINUS10", 55 },
+  { "SIGRTMAXMINUS9", "RUNTIME__V1__SIGNAL__SIGRTMAXMINUS9", 56 },
+  { "SIGRTMAXMINUS8", "RUNTIME__V1__SIGNAL__SIGRTMAXMINUS8", 57 },
+  { "SIGRTMAXMINUS7", "RUNTIME__V1__SIGNAL__SIGRTMAXMINUS7", 58 },
+  { "SIGRTMAXMINUS6", "RUNTIME__V1__SIGNAL__SIGRTMAXMINUS6", 59 },
+  { "SIGRTMAXMINUS5", "RUNTIME__V1__SIGNAL__SIGRTMAXMINUS5", 60 },
+  { "SIGRTMAXMINUS4", "RUNTIME__V1__SIGNAL__SIGRTMAXMINUS4", 61 },
+  { "SIGRTMAXMINUS3", "RUNTIME__V1__SIGNAL__SIGRTMAXMINUS3", 62 },
+  { "SIGRTMAXMINUS2", "RUNTIME__V1__SIGNAL__SIGRTMAXMINUS2", 63 },
+  { "SIGRTMAXMINUS1", "RUNTIME__V1__SIGNAL__SIGRTMAXMINUS1", 64 },
+  { "SIGRTMAX", "RUNTIME__V1__SIGNAL__SIGRTMAX", 65 },
+};
+static const ProtobufCIntRange runtime__v1__signal__value_ranges[] = {
+{0, 0},{0, 66}
+};
+static const ProtobufCEnumValueIndex runtime__v1__signal__enum_values_by_name[66] =
+{
+  { "RUNTIME_DEFAULT", 0 },
+  { "SIGABRT", 1 },
+  { "SIGALRM", 2 },
+  { "SIGBUS", 3 },
+  { "SIGCHLD", 4 },
+  { "SIGCLD", 5 },
+  { "SIGCONT", 6 },
+  { "SIGFPE", 7 },
+  { "SIGHUP", 8 },
+  { "SIGILL", 9 },
+  { "SIGINT", 10 },
+  { "SIGIO", 11 },
+  { "SIGIOT", 12 },
+  { "SIGKILL", 13 },
+  { "SIGPIPE", 14 },
+  { "SIGPOLL", 15 },
+  { "SIGPROF", 16 },
+  { "SIGPWR", 17 },
+  { "SIGQUIT", 18 },
+  { "SIGRTMAX", 65 },
+  { "SIGRTMAXMINUS1", 64 },
+  { "SIGRTMAXMINUS10", 55 },
+  { "SIGRTMAXMINUS11", 54 },
+  { "SIGRTMAXMINUS12", 53 },
+  { "SIGRTMAXMINUS13", 52 },
+  { "SIGRTMAXMINUS14", 51 },
+  { "SIGRTMAXMINUS2", 63 },
+  { "SIGRTMAXMINUS3", 62 },
+  { "SIGRTMAXMINUS4", 61 },
+  { "SIGRTMAXMINUS5", 60 },
+  { "SIGRTMAXMINUS6", 59 },
+  { "SIGRTMAXMINUS7", 58 },
+  { "SIGRTMAXMINUS8", 57 },
+  { "SIGRTMAXMINUS9", 56 },
+  { "SIGRTMIN", 35 },
+  { "SIGRTMINPLUS1", 36 },
+  { "SIGRTMINPLUS10", 45 },
+  { "SIGRTMINPLUS11", 46 },
+  { "SIGRTMINPLUS12", 47 },
+  { "SIGRTMINPLUS13", 48 },
+  { "SIGRTMINPLUS14", 49 },
+  { "SIGRTMINPLUS15", 50 },
+  { "SIGRTMINPLUS2", 37 },
+  { "SIGRTMINPLUS3", 38 },
+  { "SIGRTMINPLUS4", 39 },
+  { "SIGRTMINPLUS5", 40 },
+  { "SIGRTMINPLUS6", 41 },
+  { "SIGRTMINPLUS7", 42 },
+  { "SIGRTMINPLUS8", 43 },
+  { "SIGRTMINPLUS9", 44 },
+  { "SIGSEGV", 19 },
+  { "SIGSTKFLT", 20 },
+  { "SIGSTOP", 21 },
+  { "SIGSYS", 22 },
+  { "SIGTERM", 23 },
+  { "SIGTRAP", 24 },
+  { "SIGTSTP", 25 },
+  { "SIGTTIN", 26 },
+  { "SIGTTOU", 27 },
+  { "SIGURG", 28 },
+  { "SIGUSR1", 29 },
+  { "SIGUSR2", 30 },
+  { "SIGVTALRM", 31 },
+  { "SIGWINCH", 32 },
+  { "SIGXCPU", 33 },
+  { "SIGXFSZ", 34 },
+};
+const ProtobufCEnumDescriptor runtime__v1__signal__descriptor =
+{
+  PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
+  "runtime.v1.Signal",
+  "Signal",
+  "Runtime__V1__Signal",
+  "runtime.v1",
+  66,
+  runtime__v1__signal__enum_values_by_number,
+  66,
+  runtime__v1__signal__enum_values_by_name,
+  1,
+  runtime__v1__signal__value_ranges,
+  NULL,NULL,NULL,NULL   /* reserved[1234] */
+};
 static const ProtobufCEnumValue runtime__v1__supplemental_groups_policy__enum_values_by_number[2] =
 {
   { "Merge", "RUNTIME__V1__SUPPLEMENTAL_GROUPS_POLICY__Merge", 0 },
@@ -18123,20 +19858,22 @@ const ProtobufCEnumDescriptor runtime__v1__supplemental_groups_policy__descripto
   runtime__v1__supplemental_groups_policy__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCMethodDescriptor runtime__v1__image_service__method_descriptors[5] =
+static const ProtobufCMethodDescriptor runtime__v1__image_service__method_descriptors[6] =
 {
   { "ImageFsInfo", &runtime__v1__image_fs_info_request__descriptor, &runtime__v1__image_fs_info_response__descriptor },
   { "ImageStatus", &runtime__v1__image_status_request__descriptor, &runtime__v1__image_status_response__descriptor },
   { "ListImages", &runtime__v1__list_images_request__descriptor, &runtime__v1__list_images_response__descriptor },
   { "PullImage", &runtime__v1__pull_image_request__descriptor, &runtime__v1__pull_image_response__descriptor },
   { "RemoveImage", &runtime__v1__remove_image_request__descriptor, &runtime__v1__remove_image_response__descriptor },
+  { "StreamImages", &runtime__v1__stream_images_request__descriptor, &runtime__v1__stream_images_response__descriptor },
 };
 const unsigned runtime__v1__image_service__method_indices_by_name[] = {
   0,        /* ImageFsInfo */
   1,        /* ImageStatus */
   2,        /* ListImages */
   3,        /* PullImage */
-  4         /* RemoveImage */
+  4,        /* RemoveImage */
+  5         /* StreamImages */
 };
 const ProtobufCServiceDescriptor runtime__v1__image_service__descriptor =
 {
@@ -18145,7 +19882,7 @@ const ProtobufCServiceDescriptor runtime__v1__image_service__descriptor =
   "ImageService",
   "Runtime__V1__ImageService",
   "runtime.v1",
-  5,
+  6,
   runtime__v1__image_service__method_descriptors,
   runtime__v1__image_service__method_indices_by_name
 };
@@ -18189,6 +19926,14 @@ void runtime__v1__image_service__remove_image(ProtobufCService *service,
   assert(service->descriptor == &runtime__v1__image_service__descriptor);
   service->invoke(service, 4, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
 }
+void runtime__v1__image_service__stream_images(ProtobufCService *service,
+                                               const Runtime__V1__StreamImagesRequest *input,
+                                               Runtime__V1__StreamImagesResponse_Closure closure,
+                                               void *closure_data)
+{
+  assert(service->descriptor == &runtime__v1__image_service__descriptor);
+  service->invoke(service, 5, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+}
 void runtime__v1__image_service__init (Runtime__V1__ImageService_Service *service,
                                        Runtime__V1__ImageService_ServiceDestroy destroy)
 {
@@ -18196,7 +19941,7 @@ void runtime__v1__image_service__init (Runtime__V1__ImageService_Service *servic
                                      &runtime__v1__image_service__descriptor,
                                      (ProtobufCServiceDestroy) destroy);
 }
-static const ProtobufCMethodDescriptor runtime__v1__runtime_service__method_descriptors[29] =
+static const ProtobufCMethodDescriptor runtime__v1__runtime_service__method_descriptors[35] =
 {
   { "Attach", &runtime__v1__attach_request__descriptor, &runtime__v1__attach_response__descriptor },
   { "CheckpointContainer", &runtime__v1__checkpoint_container_request__descriptor, &runtime__v1__checkpoint_container_response__descriptor },
@@ -18224,7 +19969,13 @@ static const ProtobufCMethodDescriptor runtime__v1__runtime_service__method_desc
   { "Status", &runtime__v1__status_request__descriptor, &runtime__v1__status_response__descriptor },
   { "StopContainer", &runtime__v1__stop_container_request__descriptor, &runtime__v1__stop_container_response__descriptor },
   { "StopPodSandbox", &runtime__v1__stop_pod_sandbox_request__descriptor, &runtime__v1__stop_pod_sandbox_response__descriptor },
+  { "StreamContainerStats", &runtime__v1__stream_container_stats_request__descriptor, &runtime__v1__stream_container_stats_response__descriptor },
+  { "StreamContainers", &runtime__v1__stream_containers_request__descriptor, &runtime__v1__stream_containers_response__descriptor },
+  { "StreamPodSandboxMetrics", &runtime__v1__stream_pod_sandbox_metrics_request__descriptor, &runtime__v1__stream_pod_sandbox_metrics_response__descriptor },
+  { "StreamPodSandboxStats", &runtime__v1__stream_pod_sandbox_stats_request__descriptor, &runtime__v1__stream_pod_sandbox_stats_response__descriptor },
+  { "StreamPodSandboxes", &runtime__v1__stream_pod_sandboxes_request__descriptor, &runtime__v1__stream_pod_sandboxes_response__descriptor },
   { "UpdateContainerResources", &runtime__v1__update_container_resources_request__descriptor, &runtime__v1__update_container_resources_response__descriptor },
+  { "UpdatePodSandboxResources", &runtime__v1__update_pod_sandbox_resources_request__descriptor, &runtime__v1__update_pod_sandbox_resources_response__descriptor },
   { "UpdateRuntimeConfig", &runtime__v1__update_runtime_config_request__descriptor, &runtime__v1__update_runtime_config_response__descriptor },
   { "Version", &runtime__v1__version_request__descriptor, &runtime__v1__version_response__descriptor },
 };
@@ -18255,9 +20006,15 @@ const unsigned runtime__v1__runtime_service__method_indices_by_name[] = {
   23,        /* Status */
   24,        /* StopContainer */
   25,        /* StopPodSandbox */
-  26,        /* UpdateContainerResources */
-  27,        /* UpdateRuntimeConfig */
-  28         /* Version */
+  26,        /* StreamContainerStats */
+  27,        /* StreamContainers */
+  28,        /* StreamPodSandboxMetrics */
+  29,        /* StreamPodSandboxStats */
+  30,        /* StreamPodSandboxes */
+  31,        /* UpdateContainerResources */
+  32,        /* UpdatePodSandboxResources */
+  33,        /* UpdateRuntimeConfig */
+  34         /* Version */
 };
 const ProtobufCServiceDescriptor runtime__v1__runtime_service__descriptor =
 {
@@ -18266,7 +20023,7 @@ const ProtobufCServiceDescriptor runtime__v1__runtime_service__descriptor =
   "RuntimeService",
   "Runtime__V1__RuntimeService",
   "runtime.v1",
-  29,
+  35,
   runtime__v1__runtime_service__method_descriptors,
   runtime__v1__runtime_service__method_indices_by_name
 };
@@ -18478,13 +20235,61 @@ void runtime__v1__runtime_service__stop_pod_sandbox(ProtobufCService *service,
   assert(service->descriptor == &runtime__v1__runtime_service__descriptor);
   service->invoke(service, 25, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
 }
+void runtime__v1__runtime_service__stream_container_stats(ProtobufCService *service,
+                                                          const Runtime__V1__StreamContainerStatsRequest *input,
+                                                          Runtime__V1__StreamContainerStatsResponse_Closure closure,
+                                                          void *closure_data)
+{
+  assert(service->descriptor == &runtime__v1__runtime_service__descriptor);
+  service->invoke(service, 26, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+}
+void runtime__v1__runtime_service__stream_containers(ProtobufCService *service,
+                                                     const Runtime__V1__StreamContainersRequest *input,
+                                                     Runtime__V1__StreamContainersResponse_Closure closure,
+                                                     void *closure_data)
+{
+  assert(service->descriptor == &runtime__v1__runtime_service__descriptor);
+  service->invoke(service, 27, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+}
+void runtime__v1__runtime_service__stream_pod_sandbox_metrics(ProtobufCService *service,
+                                                              const Runtime__V1__StreamPodSandboxMetricsRequest *input,
+                                                              Runtime__V1__StreamPodSandboxMetricsResponse_Closure closure,
+                                                              void *closure_data)
+{
+  assert(service->descriptor == &runtime__v1__runtime_service__descriptor);
+  service->invoke(service, 28, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+}
+void runtime__v1__runtime_service__stream_pod_sandbox_stats(ProtobufCService *service,
+                                                            const Runtime__V1__StreamPodSandboxStatsRequest *input,
+                                                            Runtime__V1__StreamPodSandboxStatsResponse_Closure closure,
+                                                            void *closure_data)
+{
+  assert(service->descriptor == &runtime__v1__runtime_service__descriptor);
+  service->invoke(service, 29, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+}
+void runtime__v1__runtime_service__stream_pod_sandboxes(ProtobufCService *service,
+                                                        const Runtime__V1__StreamPodSandboxesRequest *input,
+                                                        Runtime__V1__StreamPodSandboxesResponse_Closure closure,
+                                                        void *closure_data)
+{
+  assert(service->descriptor == &runtime__v1__runtime_service__descriptor);
+  service->invoke(service, 30, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+}
 void runtime__v1__runtime_service__update_container_resources(ProtobufCService *service,
                                                               const Runtime__V1__UpdateContainerResourcesRequest *input,
                                                               Runtime__V1__UpdateContainerResourcesResponse_Closure closure,
                                                               void *closure_data)
 {
   assert(service->descriptor == &runtime__v1__runtime_service__descriptor);
-  service->invoke(service, 26, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+  service->invoke(service, 31, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+}
+void runtime__v1__runtime_service__update_pod_sandbox_resources(ProtobufCService *service,
+                                                                const Runtime__V1__UpdatePodSandboxResourcesRequest *input,
+                                                                Runtime__V1__UpdatePodSandboxResourcesResponse_Closure closure,
+                                                                void *closure_data)
+{
+  assert(service->descriptor == &runtime__v1__runtime_service__descriptor);
+  service->invoke(service, 32, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
 }
 void runtime__v1__runtime_service__update_runtime_config(ProtobufCService *service,
                                                          const Runtime__V1__UpdateRuntimeConfigRequest *input,
@@ -18492,7 +20297,7 @@ void runtime__v1__runtime_service__update_runtime_config(ProtobufCService *servi
                                                          void *closure_data)
 {
   assert(service->descriptor == &runtime__v1__runtime_service__descriptor);
-  service->invoke(service, 27, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+  service->invoke(service, 33, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
 }
 void runtime__v1__runtime_service__version(ProtobufCService *service,
                                            const Runtime__V1__VersionRequest *input,
@@ -18500,7 +20305,7 @@ void runtime__v1__runtime_service__version(ProtobufCService *service,
                                            void *closure_data)
 {
   assert(service->descriptor == &runtime__v1__runtime_service__descriptor);
-  service->invoke(service, 28, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
+  service->invoke(service, 34, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
 }
 void runtime__v1__runtime_service__init (Runtime__V1__RuntimeService_Service *service,
                                          Runtime__V1__RuntimeService_ServiceDestroy destroy)

@@ -75,6 +75,7 @@ typedef struct Runtime__V1__ImageStatusRequest Runtime__V1__ImageStatusRequest;
 typedef struct Runtime__V1__ImageStatusResponse Runtime__V1__ImageStatusResponse;
 typedef struct Runtime__V1__ImageStatusResponse__InfoEntry Runtime__V1__ImageStatusResponse__InfoEntry;
 typedef struct Runtime__V1__Int64Value Runtime__V1__Int64Value;
+typedef struct Runtime__V1__IoUsage Runtime__V1__IoUsage;
 typedef struct Runtime__V1__KeyValue Runtime__V1__KeyValue;
 typedef struct Runtime__V1__LinuxContainerConfig Runtime__V1__LinuxContainerConfig;
 typedef struct Runtime__V1__LinuxContainerResources Runtime__V1__LinuxContainerResources;
@@ -141,6 +142,8 @@ typedef struct Runtime__V1__PortForwardRequest Runtime__V1__PortForwardRequest;
 typedef struct Runtime__V1__PortForwardResponse Runtime__V1__PortForwardResponse;
 typedef struct Runtime__V1__PortMapping Runtime__V1__PortMapping;
 typedef struct Runtime__V1__ProcessUsage Runtime__V1__ProcessUsage;
+typedef struct Runtime__V1__PsiData Runtime__V1__PsiData;
+typedef struct Runtime__V1__PsiStats Runtime__V1__PsiStats;
 typedef struct Runtime__V1__PullImageRequest Runtime__V1__PullImageRequest;
 typedef struct Runtime__V1__PullImageResponse Runtime__V1__PullImageResponse;
 typedef struct Runtime__V1__RemoveContainerRequest Runtime__V1__RemoveContainerRequest;
@@ -172,11 +175,25 @@ typedef struct Runtime__V1__StopContainerRequest Runtime__V1__StopContainerReque
 typedef struct Runtime__V1__StopContainerResponse Runtime__V1__StopContainerResponse;
 typedef struct Runtime__V1__StopPodSandboxRequest Runtime__V1__StopPodSandboxRequest;
 typedef struct Runtime__V1__StopPodSandboxResponse Runtime__V1__StopPodSandboxResponse;
+typedef struct Runtime__V1__StreamContainerStatsRequest Runtime__V1__StreamContainerStatsRequest;
+typedef struct Runtime__V1__StreamContainerStatsResponse Runtime__V1__StreamContainerStatsResponse;
+typedef struct Runtime__V1__StreamContainersRequest Runtime__V1__StreamContainersRequest;
+typedef struct Runtime__V1__StreamContainersResponse Runtime__V1__StreamContainersResponse;
+typedef struct Runtime__V1__StreamImagesRequest Runtime__V1__StreamImagesRequest;
+typedef struct Runtime__V1__StreamImagesResponse Runtime__V1__StreamImagesResponse;
+typedef struct Runtime__V1__StreamPodSandboxMetricsRequest Runtime__V1__StreamPodSandboxMetricsRequest;
+typedef struct Runtime__V1__StreamPodSandboxMetricsResponse Runtime__V1__StreamPodSandboxMetricsResponse;
+typedef struct Runtime__V1__StreamPodSandboxStatsRequest Runtime__V1__StreamPodSandboxStatsRequest;
+typedef struct Runtime__V1__StreamPodSandboxStatsResponse Runtime__V1__StreamPodSandboxStatsResponse;
+typedef struct Runtime__V1__StreamPodSandboxesRequest Runtime__V1__StreamPodSandboxesRequest;
+typedef struct Runtime__V1__StreamPodSandboxesResponse Runtime__V1__StreamPodSandboxesResponse;
 typedef struct Runtime__V1__SwapUsage Runtime__V1__SwapUsage;
 typedef struct Runtime__V1__UInt64Value Runtime__V1__UInt64Value;
 typedef struct Runtime__V1__UpdateContainerResourcesRequest Runtime__V1__UpdateContainerResourcesRequest;
 typedef struct Runtime__V1__UpdateContainerResourcesRequest__AnnotationsEntry Runtime__V1__UpdateContainerResourcesRequest__AnnotationsEntry;
 typedef struct Runtime__V1__UpdateContainerResourcesResponse Runtime__V1__UpdateContainerResourcesResponse;
+typedef struct Runtime__V1__UpdatePodSandboxResourcesRequest Runtime__V1__UpdatePodSandboxResourcesRequest;
+typedef struct Runtime__V1__UpdatePodSandboxResourcesResponse Runtime__V1__UpdatePodSandboxResourcesResponse;
 typedef struct Runtime__V1__UpdateRuntimeConfigRequest Runtime__V1__UpdateRuntimeConfigRequest;
 typedef struct Runtime__V1__UpdateRuntimeConfigResponse Runtime__V1__UpdateRuntimeConfigResponse;
 typedef struct Runtime__V1__UserNamespace Runtime__V1__UserNamespace;
@@ -255,6 +272,75 @@ typedef enum _Runtime__V1__Protocol {
   RUNTIME__V1__PROTOCOL__SCTP = 2
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(RUNTIME__V1__PROTOCOL)
 } Runtime__V1__Protocol;
+typedef enum _Runtime__V1__Signal {
+  RUNTIME__V1__SIGNAL__RUNTIME_DEFAULT = 0,
+  RUNTIME__V1__SIGNAL__SIGABRT = 1,
+  RUNTIME__V1__SIGNAL__SIGALRM = 2,
+  RUNTIME__V1__SIGNAL__SIGBUS = 3,
+  RUNTIME__V1__SIGNAL__SIGCHLD = 4,
+  RUNTIME__V1__SIGNAL__SIGCLD = 5,
+  RUNTIME__V1__SIGNAL__SIGCONT = 6,
+  RUNTIME__V1__SIGNAL__SIGFPE = 7,
+  RUNTIME__V1__SIGNAL__SIGHUP = 8,
+  RUNTIME__V1__SIGNAL__SIGILL = 9,
+  RUNTIME__V1__SIGNAL__SIGINT = 10,
+  RUNTIME__V1__SIGNAL__SIGIO = 11,
+  RUNTIME__V1__SIGNAL__SIGIOT = 12,
+  RUNTIME__V1__SIGNAL__SIGKILL = 13,
+  RUNTIME__V1__SIGNAL__SIGPIPE = 14,
+  RUNTIME__V1__SIGNAL__SIGPOLL = 15,
+  RUNTIME__V1__SIGNAL__SIGPROF = 16,
+  RUNTIME__V1__SIGNAL__SIGPWR = 17,
+  RUNTIME__V1__SIGNAL__SIGQUIT = 18,
+  RUNTIME__V1__SIGNAL__SIGSEGV = 19,
+  RUNTIME__V1__SIGNAL__SIGSTKFLT = 20,
+  RUNTIME__V1__SIGNAL__SIGSTOP = 21,
+  RUNTIME__V1__SIGNAL__SIGSYS = 22,
+  RUNTIME__V1__SIGNAL__SIGTERM = 23,
+  RUNTIME__V1__SIGNAL__SIGTRAP = 24,
+  RUNTIME__V1__SIGNAL__SIGTSTP = 25,
+  RUNTIME__V1__SIGNAL__SIGTTIN = 26,
+  RUNTIME__V1__SIGNAL__SIGTTOU = 27,
+  RUNTIME__V1__SIGNAL__SIGURG = 28,
+  RUNTIME__V1__SIGNAL__SIGUSR1 = 29,
+  RUNTIME__V1__SIGNAL__SIGUSR2 = 30,
+  RUNTIME__V1__SIGNAL__SIGVTALRM = 31,
+  RUNTIME__V1__SIGNAL__SIGWINCH = 32,
+  RUNTIME__V1__SIGNAL__SIGXCPU = 33,
+  RUNTIME__V1__SIGNAL__SIGXFSZ = 34,
+  RUNTIME__V1__SIGNAL__SIGRTMIN = 35,
+  RUNTIME__V1__SIGNAL__SIGRTMINPLUS1 = 36,
+  RUNTIME__V1__SIGNAL__SIGRTMINPLUS2 = 37,
+  RUNTIME__V1__SIGNAL__SIGRTMINPLUS3 = 38,
+  RUNTIME__V1__SIGNAL__SIGRTMINPLUS4 = 39,
+  RUNTIME__V1__SIGNAL__SIGRTMINPLUS5 = 40,
+  RUNTIME__V1__SIGNAL__SIGRTMINPLUS6 = 41,
+  RUNTIME__V1__SIGNAL__SIGRTMINPLUS7 = 42,
+  RUNTIME__V1__SIGNAL__SIGRTMINPLUS8 = 43,
+  RUNTIME__V1__SIGNAL__SIGRTMINPLUS9 = 44,
+  RUNTIME__V1__SIGNAL__SIGRTMINPLUS10 = 45,
+  RUNTIME__V1__SIGNAL__SIGRTMINPLUS11 = 46,
+  RUNTIME__V1__SIGNAL__SIGRTMINPLUS12 = 47,
+  RUNTIME__V1__SIGNAL__SIGRTMINPLUS13 = 48,
+  RUNTIME__V1__SIGNAL__SIGRTMINPLUS14 = 49,
+  RUNTIME__V1__SIGNAL__SIGRTMINPLUS15 = 50,
+  RUNTIME__V1__SIGNAL__SIGRTMAXMINUS14 = 51,
+  RUNTIME__V1__SIGNAL__SIGRTMAXMINUS13 = 52,
+  RUNTIME__V1__SIGNAL__SIGRTMAXMINUS12 = 53,
+  RUNTIME__V1__SIGNAL__SIGRTMAXMINUS11 = 54,
+  RUNTIME__V1__SIGNAL__SIGRTMAXMINUS10 = 55,
+  RUNTIME__V1__SIGNAL__SIGRTMAXMINUS9 = 56,
+  RUNTIME__V1__SIGNAL__SIGRTMAXMINUS8 = 57,
+  RUNTIME__V1__SIGNAL__SIGRTMAXMINUS7 = 58,
+  RUNTIME__V1__SIGNAL__SIGRTMAXMINUS6 = 59,
+  RUNTIME__V1__SIGNAL__SIGRTMAXMINUS5 = 60,
+  RUNTIME__V1__SIGNAL__SIGRTMAXMINUS4 = 61,
+  RUNTIME__V1__SIGNAL__SIGRTMAXMINUS3 = 62,
+  RUNTIME__V1__SIGNAL__SIGRTMAXMINUS2 = 63,
+  RUNTIME__V1__SIGNAL__SIGRTMAXMINUS1 = 64,
+  RUNTIME__V1__SIGNAL__SIGRTMAX = 65
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(RUNTIME__V1__SIGNAL)
+} Runtime__V1__Signal;
 typedef enum _Runtime__V1__SupplementalGroupsPolicy {
   RUNTIME__V1__SUPPLEMENTAL_GROUPS_POLICY__Merge = 0,
   RUNTIME__V1__SUPPLEMENTAL_GROUPS_POLICY__Strict = 1
@@ -488,10 +574,12 @@ struct  Runtime__V1__ContainerConfig
   Runtime__V1__WindowsContainerConfig *windows;
   size_t n_cdi_devices;
   Runtime__V1__CDIDevice **cdi_devices;
+  protobuf_c_boolean has_stop_signal;
+  Runtime__V1__Signal stop_signal;
 };
 #define RUNTIME__V1__CONTAINER_CONFIG__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&runtime__v1__container_config__descriptor) \
-    , NULL, NULL, 0,NULL, 0,NULL, NULL, 0,NULL, 0,NULL, 0,NULL, 0,NULL, 0,NULL, NULL, 0, 0, 0, 0, 0, 0, NULL, NULL, 0,NULL }
+    , NULL, NULL, 0,NULL, 0,NULL, NULL, 0,NULL, 0,NULL, 0,NULL, 0,NULL, 0,NULL, NULL, 0, 0, 0, 0, 0, 0, NULL, NULL, 0,NULL, 0, RUNTIME__V1__SIGNAL__RUNTIME_DEFAULT }
 
 
 struct  Runtime__V1__ContainerEventResponse
@@ -590,10 +678,11 @@ struct  Runtime__V1__ContainerStats
   Runtime__V1__MemoryUsage *memory;
   Runtime__V1__FilesystemUsage *writable_layer;
   Runtime__V1__SwapUsage *swap;
+  Runtime__V1__IoUsage *io;
 };
 #define RUNTIME__V1__CONTAINER_STATS__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&runtime__v1__container_stats__descriptor) \
-    , NULL, NULL, NULL, NULL, NULL }
+    , NULL, NULL, NULL, NULL, NULL, NULL }
 
 
 struct  Runtime__V1__ContainerStatsFilter__LabelSelectorEntry
@@ -691,10 +780,12 @@ struct  Runtime__V1__ContainerStatus
   Runtime__V1__ContainerResources *resources;
   char *image_id;
   Runtime__V1__ContainerUser *user;
+  protobuf_c_boolean has_stop_signal;
+  Runtime__V1__Signal stop_signal;
 };
 #define RUNTIME__V1__CONTAINER_STATUS__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&runtime__v1__container_status__descriptor) \
-    , NULL, NULL, 0, RUNTIME__V1__CONTAINER_STATE__CONTAINER_CREATED, 0, 0, 0, 0, 0, 0, 0, 0, NULL, NULL, NULL, NULL, 0,NULL, 0,NULL, 0,NULL, NULL, NULL, NULL, NULL }
+    , NULL, NULL, 0, RUNTIME__V1__CONTAINER_STATE__CONTAINER_CREATED, 0, 0, 0, 0, 0, 0, 0, 0, NULL, NULL, NULL, NULL, 0,NULL, 0,NULL, 0,NULL, NULL, NULL, NULL, NULL, 0, RUNTIME__V1__SIGNAL__RUNTIME_DEFAULT }
 
 
 struct  Runtime__V1__ContainerStatusRequest
@@ -749,10 +840,11 @@ struct  Runtime__V1__CpuUsage
   int64_t timestamp;
   Runtime__V1__UInt64Value *usage_core_nano_seconds;
   Runtime__V1__UInt64Value *usage_nano_cores;
+  Runtime__V1__PsiStats *psi;
 };
 #define RUNTIME__V1__CPU_USAGE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&runtime__v1__cpu_usage__descriptor) \
-    , 0, 0, NULL, NULL }
+    , 0, 0, NULL, NULL, NULL }
 
 
 struct  Runtime__V1__CreateContainerRequest
@@ -995,10 +1087,11 @@ struct  Runtime__V1__ImageSpec
   Runtime__V1__ImageSpec__AnnotationsEntry **annotations;
   char *user_specified_image;
   char *runtime_handler;
+  char *image_ref;
 };
 #define RUNTIME__V1__IMAGE_SPEC__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&runtime__v1__image_spec__descriptor) \
-    , NULL, 0,NULL, NULL, NULL }
+    , NULL, 0,NULL, NULL, NULL, NULL }
 
 
 struct  Runtime__V1__ImageStatusRequest
@@ -1047,15 +1140,28 @@ struct  Runtime__V1__Int64Value
     , 0, 0 }
 
 
+struct  Runtime__V1__IoUsage
+{
+  ProtobufCMessage base;
+  protobuf_c_boolean has_timestamp;
+  int64_t timestamp;
+  Runtime__V1__PsiStats *psi;
+};
+#define RUNTIME__V1__IO_USAGE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&runtime__v1__io_usage__descriptor) \
+    , 0, 0, NULL }
+
+
 struct  Runtime__V1__KeyValue
 {
   ProtobufCMessage base;
   char *key;
-  char *value;
+  protobuf_c_boolean has_value;
+  ProtobufCBinaryData value;
 };
 #define RUNTIME__V1__KEY_VALUE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&runtime__v1__key_value__descriptor) \
-    , NULL, NULL }
+    , NULL, 0, {0,NULL} }
 
 
 struct  Runtime__V1__LinuxContainerConfig
@@ -1190,10 +1296,11 @@ struct  Runtime__V1__LinuxPodSandboxStats
   Runtime__V1__ProcessUsage *process;
   size_t n_containers;
   Runtime__V1__ContainerStats **containers;
+  Runtime__V1__IoUsage *io;
 };
 #define RUNTIME__V1__LINUX_POD_SANDBOX_STATS__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&runtime__v1__linux_pod_sandbox_stats__descriptor) \
-    , NULL, NULL, NULL, NULL, 0,NULL }
+    , NULL, NULL, NULL, NULL, 0,NULL, NULL }
 
 
 struct  Runtime__V1__LinuxPodSandboxStatus
@@ -1397,10 +1504,11 @@ struct  Runtime__V1__MemoryUsage
   Runtime__V1__UInt64Value *rss_bytes;
   Runtime__V1__UInt64Value *page_faults;
   Runtime__V1__UInt64Value *major_page_faults;
+  Runtime__V1__PsiStats *psi;
 };
 #define RUNTIME__V1__MEMORY_USAGE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&runtime__v1__memory_usage__descriptor) \
-    , 0, 0, NULL, NULL, NULL, NULL, NULL, NULL }
+    , 0, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL }
 
 
 struct  Runtime__V1__Metric
@@ -1451,10 +1559,11 @@ struct  Runtime__V1__Mount
   protobuf_c_boolean has_recursive_read_only;
   protobuf_c_boolean recursive_read_only;
   Runtime__V1__ImageSpec *image;
+  char *image_sub_path;
 };
 #define RUNTIME__V1__MOUNT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&runtime__v1__mount__descriptor) \
-    , NULL, NULL, 0, 0, 0, 0, 0, RUNTIME__V1__MOUNT_PROPAGATION__PROPAGATION_PRIVATE, 0,NULL, 0,NULL, 0, 0, NULL }
+    , NULL, NULL, 0, 0, 0, 0, 0, RUNTIME__V1__MOUNT_PROPAGATION__PROPAGATION_PRIVATE, 0,NULL, 0,NULL, 0, 0, NULL, NULL }
 
 
 struct  Runtime__V1__Namespace
@@ -1917,6 +2026,34 @@ struct  Runtime__V1__ProcessUsage
     , 0, 0, NULL }
 
 
+struct  Runtime__V1__PsiData
+{
+  ProtobufCMessage base;
+  protobuf_c_boolean has_total;
+  uint64_t total;
+  protobuf_c_boolean has_avg10;
+  double avg10;
+  protobuf_c_boolean has_avg60;
+  double avg60;
+  protobuf_c_boolean has_avg300;
+  double avg300;
+};
+#define RUNTIME__V1__PSI_DATA__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&runtime__v1__psi_data__descriptor) \
+    , 0, 0, 0, 0, 0, 0, 0, 0 }
+
+
+struct  Runtime__V1__PsiStats
+{
+  ProtobufCMessage base;
+  Runtime__V1__PsiData *full;
+  Runtime__V1__PsiData *some;
+};
+#define RUNTIME__V1__PSI_STATS__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&runtime__v1__psi_stats__descriptor) \
+    , NULL, NULL }
+
+
 struct  Runtime__V1__PullImageRequest
 {
   ProtobufCMessage base;
@@ -2084,10 +2221,12 @@ struct  Runtime__V1__RuntimeFeatures
   ProtobufCMessage base;
   protobuf_c_boolean has_supplemental_groups_policy;
   protobuf_c_boolean supplemental_groups_policy;
+  protobuf_c_boolean has_user_namespaces_host_network;
+  protobuf_c_boolean user_namespaces_host_network;
 };
 #define RUNTIME__V1__RUNTIME_FEATURES__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&runtime__v1__runtime_features__descriptor) \
-    , 0, 0 }
+    , 0, 0, 0, 0 }
 
 
 struct  Runtime__V1__RuntimeHandler
@@ -2246,6 +2385,131 @@ struct  Runtime__V1__StopPodSandboxResponse
      }
 
 
+struct  Runtime__V1__StreamContainerStatsRequest
+{
+  ProtobufCMessage base;
+  Runtime__V1__ContainerStatsFilter *filter;
+};
+#define RUNTIME__V1__STREAM_CONTAINER_STATS_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&runtime__v1__stream_container_stats_request__descriptor) \
+    , NULL }
+
+
+struct  Runtime__V1__StreamContainerStatsResponse
+{
+  ProtobufCMessage base;
+  size_t n_container_stats;
+  Runtime__V1__ContainerStats **container_stats;
+};
+#define RUNTIME__V1__STREAM_CONTAINER_STATS_RESPONSE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&runtime__v1__stream_container_stats_response__descriptor) \
+    , 0,NULL }
+
+
+struct  Runtime__V1__StreamContainersRequest
+{
+  ProtobufCMessage base;
+  Runtime__V1__ContainerFilter *filter;
+};
+#define RUNTIME__V1__STREAM_CONTAINERS_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&runtime__v1__stream_containers_request__descriptor) \
+    , NULL }
+
+
+struct  Runtime__V1__StreamContainersResponse
+{
+  ProtobufCMessage base;
+  size_t n_containers;
+  Runtime__V1__Container **containers;
+};
+#define RUNTIME__V1__STREAM_CONTAINERS_RESPONSE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&runtime__v1__stream_containers_response__descriptor) \
+    , 0,NULL }
+
+
+struct  Runtime__V1__StreamImagesRequest
+{
+  ProtobufCMessage base;
+  Runtime__V1__ImageFilter *filter;
+};
+#define RUNTIME__V1__STREAM_IMAGES_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&runtime__v1__stream_images_request__descriptor) \
+    , NULL }
+
+
+struct  Runtime__V1__StreamImagesResponse
+{
+  ProtobufCMessage base;
+  size_t n_images;
+  Runtime__V1__Image **images;
+};
+#define RUNTIME__V1__STREAM_IMAGES_RESPONSE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&runtime__v1__stream_images_response__descriptor) \
+    , 0,NULL }
+
+
+struct  Runtime__V1__StreamPodSandboxMetricsRequest
+{
+  ProtobufCMessage base;
+};
+#define RUNTIME__V1__STREAM_POD_SANDBOX_METRICS_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&runtime__v1__stream_pod_sandbox_metrics_request__descriptor) \
+     }
+
+
+struct  Runtime__V1__StreamPodSandboxMetricsResponse
+{
+  ProtobufCMessage base;
+  size_t n_pod_sandbox_metrics;
+  Runtime__V1__PodSandboxMetrics **pod_sandbox_metrics;
+};
+#define RUNTIME__V1__STREAM_POD_SANDBOX_METRICS_RESPONSE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&runtime__v1__stream_pod_sandbox_metrics_response__descriptor) \
+    , 0,NULL }
+
+
+struct  Runtime__V1__StreamPodSandboxStatsRequest
+{
+  ProtobufCMessage base;
+  Runtime__V1__PodSandboxStatsFilter *filter;
+};
+#define RUNTIME__V1__STREAM_POD_SANDBOX_STATS_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&runtime__v1__stream_pod_sandbox_stats_request__descriptor) \
+    , NULL }
+
+
+struct  Runtime__V1__StreamPodSandboxStatsResponse
+{
+  ProtobufCMessage base;
+  size_t n_pod_sandbox_stats;
+  Runtime__V1__PodSandboxStats **pod_sandbox_stats;
+};
+#define RUNTIME__V1__STREAM_POD_SANDBOX_STATS_RESPONSE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&runtime__v1__stream_pod_sandbox_stats_response__descriptor) \
+    , 0,NULL }
+
+
+struct  Runtime__V1__StreamPodSandboxesRequest
+{
+  ProtobufCMessage base;
+  Runtime__V1__PodSandboxFilter *filter;
+};
+#define RUNTIME__V1__STREAM_POD_SANDBOXES_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&runtime__v1__stream_pod_sandboxes_request__descriptor) \
+    , NULL }
+
+
+struct  Runtime__V1__StreamPodSandboxesResponse
+{
+  ProtobufCMessage base;
+  size_t n_pod_sandboxes;
+  Runtime__V1__PodSandbox **pod_sandboxes;
+};
+#define RUNTIME__V1__STREAM_POD_SANDBOXES_RESPONSE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&runtime__v1__stream_pod_sandboxes_response__descriptor) \
+    , 0,NULL }
+
+
 struct  Runtime__V1__SwapUsage
 {
   ProtobufCMessage base;
@@ -2301,6 +2565,27 @@ struct  Runtime__V1__UpdateContainerResourcesResponse
 };
 #define RUNTIME__V1__UPDATE_CONTAINER_RESOURCES_RESPONSE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&runtime__v1__update_container_resources_response__descriptor) \
+     }
+
+
+struct  Runtime__V1__UpdatePodSandboxResourcesRequest
+{
+  ProtobufCMessage base;
+  char *pod_sandbox_id;
+  Runtime__V1__LinuxContainerResources *overhead;
+  Runtime__V1__LinuxContainerResources *resources;
+};
+#define RUNTIME__V1__UPDATE_POD_SANDBOX_RESOURCES_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&runtime__v1__update_pod_sandbox_resources_request__descriptor) \
+    , NULL, NULL, NULL }
+
+
+struct  Runtime__V1__UpdatePodSandboxResourcesResponse
+{
+  ProtobufCMessage base;
+};
+#define RUNTIME__V1__UPDATE_POD_SANDBOX_RESOURCES_RESPONSE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&runtime__v1__update_pod_sandbox_resources_response__descriptor) \
      }
 
 
@@ -3476,6 +3761,25 @@ Runtime__V1__Int64Value *
 void   runtime__v1__int64_value__free_unpacked
                      (Runtime__V1__Int64Value *message,
                       ProtobufCAllocator *allocator);
+/* Runtime__V1__IoUsage methods */
+void   runtime__v1__io_usage__init
+                     (Runtime__V1__IoUsage         *message);
+size_t runtime__v1__io_usage__get_packed_size
+                     (const Runtime__V1__IoUsage   *message);
+size_t runtime__v1__io_usage__pack
+                     (const Runtime__V1__IoUsage   *message,
+                      uint8_t             *out);
+size_t runtime__v1__io_usage__pack_to_buffer
+                     (const Runtime__V1__IoUsage   *message,
+                      ProtobufCBuffer     *buffer);
+Runtime__V1__IoUsage *
+       runtime__v1__io_usage__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   runtime__v1__io_usage__free_unpacked
+                     (Runtime__V1__IoUsage *message,
+                      ProtobufCAllocator *allocator);
 /* Runtime__V1__KeyValue methods */
 void   runtime__v1__key_value__init
                      (Runtime__V1__KeyValue         *message);
@@ -4522,6 +4826,44 @@ Runtime__V1__ProcessUsage *
 void   runtime__v1__process_usage__free_unpacked
                      (Runtime__V1__ProcessUsage *message,
                       ProtobufCAllocator *allocator);
+/* Runtime__V1__PsiData methods */
+void   runtime__v1__psi_data__init
+                     (Runtime__V1__PsiData         *message);
+size_t runtime__v1__psi_data__get_packed_size
+                     (const Runtime__V1__PsiData   *message);
+size_t runtime__v1__psi_data__pack
+                     (const Runtime__V1__PsiData   *message,
+                      uint8_t             *out);
+size_t runtime__v1__psi_data__pack_to_buffer
+                     (const Runtime__V1__PsiData   *message,
+                      ProtobufCBuffer     *buffer);
+Runtime__V1__PsiData *
+       runtime__v1__psi_data__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   runtime__v1__psi_data__free_unpacked
+                     (Runtime__V1__PsiData *message,
+                      ProtobufCAllocator *allocator);
+/* Runtime__V1__PsiStats methods */
+void   runtime__v1__psi_stats__init
+                     (Runtime__V1__PsiStats         *message);
+size_t runtime__v1__psi_stats__get_packed_size
+                     (const Runtime__V1__PsiStats   *message);
+size_t runtime__v1__psi_stats__pack
+                     (const Runtime__V1__PsiStats   *message,
+                      uint8_t             *out);
+size_t runtime__v1__psi_stats__pack_to_buffer
+                     (const Runtime__V1__PsiStats   *message,
+                      ProtobufCBuffer     *buffer);
+Runtime__V1__PsiStats *
+       runtime__v1__psi_stats__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   runtime__v1__psi_stats__free_unpacked
+                     (Runtime__V1__PsiStats *message,
+                      ProtobufCAllocator *allocator);
 /* Runtime__V1__PullImageRequest methods */
 void   runtime__v1__pull_image_request__init
                      (Runtime__V1__PullImageRequest         *message);
@@ -5095,6 +5437,234 @@ Runtime__V1__StopPodSandboxResponse *
 void   runtime__v1__stop_pod_sandbox_response__free_unpacked
                      (Runtime__V1__StopPodSandboxResponse *message,
                       ProtobufCAllocator *allocator);
+/* Runtime__V1__StreamContainerStatsRequest methods */
+void   runtime__v1__stream_container_stats_request__init
+                     (Runtime__V1__StreamContainerStatsRequest         *message);
+size_t runtime__v1__stream_container_stats_request__get_packed_size
+                     (const Runtime__V1__StreamContainerStatsRequest   *message);
+size_t runtime__v1__stream_container_stats_request__pack
+                     (const Runtime__V1__StreamContainerStatsRequest   *message,
+                      uint8_t             *out);
+size_t runtime__v1__stream_container_stats_request__pack_to_buffer
+                     (const Runtime__V1__StreamContainerStatsRequest   *message,
+                      ProtobufCBuffer     *buffer);
+Runtime__V1__StreamContainerStatsRequest *
+       runtime__v1__stream_container_stats_request__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   runtime__v1__stream_container_stats_request__free_unpacked
+                     (Runtime__V1__StreamContainerStatsRequest *message,
+                      ProtobufCAllocator *allocator);
+/* Runtime__V1__StreamContainerStatsResponse methods */
+void   runtime__v1__stream_container_stats_response__init
+                     (Runtime__V1__StreamContainerStatsResponse         *message);
+size_t runtime__v1__stream_container_stats_response__get_packed_size
+                     (const Runtime__V1__StreamContainerStatsResponse   *message);
+size_t runtime__v1__stream_container_stats_response__pack
+                     (const Runtime__V1__StreamContainerStatsResponse   *message,
+                      uint8_t             *out);
+size_t runtime__v1__stream_container_stats_response__pack_to_buffer
+                     (const Runtime__V1__StreamContainerStatsResponse   *message,
+                      ProtobufCBuffer     *buffer);
+Runtime__V1__StreamContainerStatsResponse *
+       runtime__v1__stream_container_stats_response__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   runtime__v1__stream_container_stats_response__free_unpacked
+                     (Runtime__V1__StreamContainerStatsResponse *message,
+                      ProtobufCAllocator *allocator);
+/* Runtime__V1__StreamContainersRequest methods */
+void   runtime__v1__stream_containers_request__init
+                     (Runtime__V1__StreamContainersRequest         *message);
+size_t runtime__v1__stream_containers_request__get_packed_size
+                     (const Runtime__V1__StreamContainersRequest   *message);
+size_t runtime__v1__stream_containers_request__pack
+                     (const Runtime__V1__StreamContainersRequest   *message,
+                      uint8_t             *out);
+size_t runtime__v1__stream_containers_request__pack_to_buffer
+                     (const Runtime__V1__StreamContainersRequest   *message,
+                      ProtobufCBuffer     *buffer);
+Runtime__V1__StreamContainersRequest *
+       runtime__v1__stream_containers_request__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   runtime__v1__stream_containers_request__free_unpacked
+                     (Runtime__V1__StreamContainersRequest *message,
+                      ProtobufCAllocator *allocator);
+/* Runtime__V1__StreamContainersResponse methods */
+void   runtime__v1__stream_containers_response__init
+                     (Runtime__V1__StreamContainersResponse         *message);
+size_t runtime__v1__stream_containers_response__get_packed_size
+                     (const Runtime__V1__StreamContainersResponse   *message);
+size_t runtime__v1__stream_containers_response__pack
+                     (const Runtime__V1__StreamContainersResponse   *message,
+                      uint8_t             *out);
+size_t runtime__v1__stream_containers_response__pack_to_buffer
+                     (const Runtime__V1__StreamContainersResponse   *message,
+                      ProtobufCBuffer     *buffer);
+Runtime__V1__StreamContainersResponse *
+       runtime__v1__stream_containers_response__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   runtime__v1__stream_containers_response__free_unpacked
+                     (Runtime__V1__StreamContainersResponse *message,
+                      ProtobufCAllocator *allocator);
+/* Runtime__V1__StreamImagesRequest methods */
+void   runtime__v1__stream_images_request__init
+                     (Runtime__V1__StreamImagesRequest         *message);
+size_t runtime__v1__stream_images_request__get_packed_size
+                     (const Runtime__V1__StreamImagesRequest   *message);
+size_t runtime__v1__stream_images_request__pack
+                     (const Runtime__V1__StreamImagesRequest   *message,
+                      uint8_t             *out);
+size_t runtime__v1__stream_images_request__pack_to_buffer
+                     (const Runtime__V1__StreamImagesRequest   *message,
+                      ProtobufCBuffer     *buffer);
+Runtime__V1__StreamImagesRequest *
+       runtime__v1__stream_images_request__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   runtime__v1__stream_images_request__free_unpacked
+                     (Runtime__V1__StreamImagesRequest *message,
+                      ProtobufCAllocator *allocator);
+/* Runtime__V1__StreamImagesResponse methods */
+void   runtime__v1__stream_images_response__init
+                     (Runtime__V1__StreamImagesResponse         *message);
+size_t runtime__v1__stream_images_response__get_packed_size
+                     (const Runtime__V1__StreamImagesResponse   *message);
+size_t runtime__v1__stream_images_response__pack
+                     (const Runtime__V1__StreamImagesResponse   *message,
+                      uint8_t             *out);
+size_t runtime__v1__stream_images_response__pack_to_buffer
+                     (const Runtime__V1__StreamImagesResponse   *message,
+                      ProtobufCBuffer     *buffer);
+Runtime__V1__StreamImagesResponse *
+       runtime__v1__stream_images_response__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   runtime__v1__stream_images_response__free_unpacked
+                     (Runtime__V1__StreamImagesResponse *message,
+                      ProtobufCAllocator *allocator);
+/* Runtime__V1__StreamPodSandboxMetricsRequest methods */
+void   runtime__v1__stream_pod_sandbox_metrics_request__init
+                     (Runtime__V1__StreamPodSandboxMetricsRequest         *message);
+size_t runtime__v1__stream_pod_sandbox_metrics_request__get_packed_size
+                     (const Runtime__V1__StreamPodSandboxMetricsRequest   *message);
+size_t runtime__v1__stream_pod_sandbox_metrics_request__pack
+                     (const Runtime__V1__StreamPodSandboxMetricsRequest   *message,
+                      uint8_t             *out);
+size_t runtime__v1__stream_pod_sandbox_metrics_request__pack_to_buffer
+                     (const Runtime__V1__StreamPodSandboxMetricsRequest   *message,
+                      ProtobufCBuffer     *buffer);
+Runtime__V1__StreamPodSandboxMetricsRequest *
+       runtime__v1__stream_pod_sandbox_metrics_request__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   runtime__v1__stream_pod_sandbox_metrics_request__free_unpacked
+                     (Runtime__V1__StreamPodSandboxMetricsRequest *message,
+                      ProtobufCAllocator *allocator);
+/* Runtime__V1__StreamPodSandboxMetricsResponse methods */
+void   runtime__v1__stream_pod_sandbox_metrics_response__init
+                     (Runtime__V1__StreamPodSandboxMetricsResponse         *message);
+size_t runtime__v1__stream_pod_sandbox_metrics_response__get_packed_size
+                     (const Runtime__V1__StreamPodSandboxMetricsResponse   *message);
+size_t runtime__v1__stream_pod_sandbox_metrics_response__pack
+                     (const Runtime__V1__StreamPodSandboxMetricsResponse   *message,
+                      uint8_t             *out);
+size_t runtime__v1__stream_pod_sandbox_metrics_response__pack_to_buffer
+                     (const Runtime__V1__StreamPodSandboxMetricsResponse   *message,
+                      ProtobufCBuffer     *buffer);
+Runtime__V1__StreamPodSandboxMetricsResponse *
+       runtime__v1__stream_pod_sandbox_metrics_response__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   runtime__v1__stream_pod_sandbox_metrics_response__free_unpacked
+                     (Runtime__V1__StreamPodSandboxMetricsResponse *message,
+                      ProtobufCAllocator *allocator);
+/* Runtime__V1__StreamPodSandboxStatsRequest methods */
+void   runtime__v1__stream_pod_sandbox_stats_request__init
+                     (Runtime__V1__StreamPodSandboxStatsRequest         *message);
+size_t runtime__v1__stream_pod_sandbox_stats_request__get_packed_size
+                     (const Runtime__V1__StreamPodSandboxStatsRequest   *message);
+size_t runtime__v1__stream_pod_sandbox_stats_request__pack
+                     (const Runtime__V1__StreamPodSandboxStatsRequest   *message,
+                      uint8_t             *out);
+size_t runtime__v1__stream_pod_sandbox_stats_request__pack_to_buffer
+                     (const Runtime__V1__StreamPodSandboxStatsRequest   *message,
+                      ProtobufCBuffer     *buffer);
+Runtime__V1__StreamPodSandboxStatsRequest *
+       runtime__v1__stream_pod_sandbox_stats_request__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   runtime__v1__stream_pod_sandbox_stats_request__free_unpacked
+                     (Runtime__V1__StreamPodSandboxStatsRequest *message,
+                      ProtobufCAllocator *allocator);
+/* Runtime__V1__StreamPodSandboxStatsResponse methods */
+void   runtime__v1__stream_pod_sandbox_stats_response__init
+                     (Runtime__V1__StreamPodSandboxStatsResponse         *message);
+size_t runtime__v1__stream_pod_sandbox_stats_response__get_packed_size
+                     (const Runtime__V1__StreamPodSandboxStatsResponse   *message);
+size_t runtime__v1__stream_pod_sandbox_stats_response__pack
+                     (const Runtime__V1__StreamPodSandboxStatsResponse   *message,
+                      uint8_t             *out);
+size_t runtime__v1__stream_pod_sandbox_stats_response__pack_to_buffer
+                     (const Runtime__V1__StreamPodSandboxStatsResponse   *message,
+                      ProtobufCBuffer     *buffer);
+Runtime__V1__StreamPodSandboxStatsResponse *
+       runtime__v1__stream_pod_sandbox_stats_response__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   runtime__v1__stream_pod_sandbox_stats_response__free_unpacked
+                     (Runtime__V1__StreamPodSandboxStatsResponse *message,
+                      ProtobufCAllocator *allocator);
+/* Runtime__V1__StreamPodSandboxesRequest methods */
+void   runtime__v1__stream_pod_sandboxes_request__init
+                     (Runtime__V1__StreamPodSandboxesRequest         *message);
+size_t runtime__v1__stream_pod_sandboxes_request__get_packed_size
+                     (const Runtime__V1__StreamPodSandboxesRequest   *message);
+size_t runtime__v1__stream_pod_sandboxes_request__pack
+                     (const Runtime__V1__StreamPodSandboxesRequest   *message,
+                      uint8_t             *out);
+size_t runtime__v1__stream_pod_sandboxes_request__pack_to_buffer
+                     (const Runtime__V1__StreamPodSandboxesRequest   *message,
+                      ProtobufCBuffer     *buffer);
+Runtime__V1__StreamPodSandboxesRequest *
+       runtime__v1__stream_pod_sandboxes_request__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   runtime__v1__stream_pod_sandboxes_request__free_unpacked
+                     (Runtime__V1__StreamPodSandboxesRequest *message,
+                      ProtobufCAllocator *allocator);
+/* Runtime__V1__StreamPodSandboxesResponse methods */
+void   runtime__v1__stream_pod_sandboxes_response__init
+                     (Runtime__V1__StreamPodSandboxesResponse         *message);
+size_t runtime__v1__stream_pod_sandboxes_response__get_packed_size
+                     (const Runtime__V1__StreamPodSandboxesResponse   *message);
+size_t runtime__v1__stream_pod_sandboxes_response__pack
+                     (const Runtime__V1__StreamPodSandboxesResponse   *message,
+                      uint8_t             *out);
+size_t runtime__v1__stream_pod_sandboxes_response__pack_to_buffer
+                     (const Runtime__V1__StreamPodSandboxesResponse   *message,
+                      ProtobufCBuffer     *buffer);
+Runtime__V1__StreamPodSandboxesResponse *
+       runtime__v1__stream_pod_sandboxes_response__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   runtime__v1__stream_pod_sandboxes_response__free_unpacked
+                     (Runtime__V1__StreamPodSandboxesResponse *message,
+                      ProtobufCAllocator *allocator);
 /* Runtime__V1__SwapUsage methods */
 void   runtime__v1__swap_usage__init
                      (Runtime__V1__SwapUsage         *message);
@@ -5173,6 +5743,44 @@ Runtime__V1__UpdateContainerResourcesResponse *
                       const uint8_t       *data);
 void   runtime__v1__update_container_resources_response__free_unpacked
                      (Runtime__V1__UpdateContainerResourcesResponse *message,
+                      ProtobufCAllocator *allocator);
+/* Runtime__V1__UpdatePodSandboxResourcesRequest methods */
+void   runtime__v1__update_pod_sandbox_resources_request__init
+                     (Runtime__V1__UpdatePodSandboxResourcesRequest         *message);
+size_t runtime__v1__update_pod_sandbox_resources_request__get_packed_size
+                     (const Runtime__V1__UpdatePodSandboxResourcesRequest   *message);
+size_t runtime__v1__update_pod_sandbox_resources_request__pack
+                     (const Runtime__V1__UpdatePodSandboxResourcesRequest   *message,
+                      uint8_t             *out);
+size_t runtime__v1__update_pod_sandbox_resources_request__pack_to_buffer
+                     (const Runtime__V1__UpdatePodSandboxResourcesRequest   *message,
+                      ProtobufCBuffer     *buffer);
+Runtime__V1__UpdatePodSandboxResourcesRequest *
+       runtime__v1__update_pod_sandbox_resources_request__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   runtime__v1__update_pod_sandbox_resources_request__free_unpacked
+                     (Runtime__V1__UpdatePodSandboxResourcesRequest *message,
+                      ProtobufCAllocator *allocator);
+/* Runtime__V1__UpdatePodSandboxResourcesResponse methods */
+void   runtime__v1__update_pod_sandbox_resources_response__init
+                     (Runtime__V1__UpdatePodSandboxResourcesResponse         *message);
+size_t runtime__v1__update_pod_sandbox_resources_response__get_packed_size
+                     (const Runtime__V1__UpdatePodSandboxResourcesResponse   *message);
+size_t runtime__v1__update_pod_sandbox_resources_response__pack
+                     (const Runtime__V1__UpdatePodSandboxResourcesResponse   *message,
+                      uint8_t             *out);
+size_t runtime__v1__update_pod_sandbox_resources_response__pack_to_buffer
+                     (const Runtime__V1__UpdatePodSandboxResourcesResponse   *message,
+                      ProtobufCBuffer     *buffer);
+Runtime__V1__UpdatePodSandboxResourcesResponse *
+       runtime__v1__update_pod_sandbox_resources_response__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   runtime__v1__update_pod_sandbox_resources_response__free_unpacked
+                     (Runtime__V1__UpdatePodSandboxResourcesResponse *message,
                       ProtobufCAllocator *allocator);
 /* Runtime__V1__UpdateRuntimeConfigRequest methods */
 void   runtime__v1__update_runtime_config_request__init
@@ -5733,6 +6341,9 @@ typedef void (*Runtime__V1__ImageStatusResponse_Closure)
 typedef void (*Runtime__V1__Int64Value_Closure)
                  (const Runtime__V1__Int64Value *message,
                   void *closure_data);
+typedef void (*Runtime__V1__IoUsage_Closure)
+                 (const Runtime__V1__IoUsage *message,
+                  void *closure_data);
 typedef void (*Runtime__V1__KeyValue_Closure)
                  (const Runtime__V1__KeyValue *message,
                   void *closure_data);
@@ -5931,6 +6542,12 @@ typedef void (*Runtime__V1__PortMapping_Closure)
 typedef void (*Runtime__V1__ProcessUsage_Closure)
                  (const Runtime__V1__ProcessUsage *message,
                   void *closure_data);
+typedef void (*Runtime__V1__PsiData_Closure)
+                 (const Runtime__V1__PsiData *message,
+                  void *closure_data);
+typedef void (*Runtime__V1__PsiStats_Closure)
+                 (const Runtime__V1__PsiStats *message,
+                  void *closure_data);
 typedef void (*Runtime__V1__PullImageRequest_Closure)
                  (const Runtime__V1__PullImageRequest *message,
                   void *closure_data);
@@ -6024,6 +6641,42 @@ typedef void (*Runtime__V1__StopPodSandboxRequest_Closure)
 typedef void (*Runtime__V1__StopPodSandboxResponse_Closure)
                  (const Runtime__V1__StopPodSandboxResponse *message,
                   void *closure_data);
+typedef void (*Runtime__V1__StreamContainerStatsRequest_Closure)
+                 (const Runtime__V1__StreamContainerStatsRequest *message,
+                  void *closure_data);
+typedef void (*Runtime__V1__StreamContainerStatsResponse_Closure)
+                 (const Runtime__V1__StreamContainerStatsResponse *message,
+                  void *closure_data);
+typedef void (*Runtime__V1__StreamContainersRequest_Closure)
+                 (const Runtime__V1__StreamContainersRequest *message,
+                  void *closure_data);
+typedef void (*Runtime__V1__StreamContainersResponse_Closure)
+                 (const Runtime__V1__StreamContainersResponse *message,
+                  void *closure_data);
+typedef void (*Runtime__V1__StreamImagesRequest_Closure)
+                 (const Runtime__V1__StreamImagesRequest *message,
+                  void *closure_data);
+typedef void (*Runtime__V1__StreamImagesResponse_Closure)
+                 (const Runtime__V1__StreamImagesResponse *message,
+                  void *closure_data);
+typedef void (*Runtime__V1__StreamPodSandboxMetricsRequest_Closure)
+                 (const Runtime__V1__StreamPodSandboxMetricsRequest *message,
+                  void *closure_data);
+typedef void (*Runtime__V1__StreamPodSandboxMetricsResponse_Closure)
+                 (const Runtime__V1__StreamPodSandboxMetricsResponse *message,
+                  void *closure_data);
+typedef void (*Runtime__V1__StreamPodSandboxStatsRequest_Closure)
+                 (const Runtime__V1__StreamPodSandboxStatsRequest *message,
+                  void *closure_data);
+typedef void (*Runtime__V1__StreamPodSandboxStatsResponse_Closure)
+                 (const Runtime__V1__StreamPodSandboxStatsResponse *message,
+                  void *closure_data);
+typedef void (*Runtime__V1__StreamPodSandboxesRequest_Closure)
+                 (const Runtime__V1__StreamPodSandboxesRequest *message,
+                  void *closure_data);
+typedef void (*Runtime__V1__StreamPodSandboxesResponse_Closure)
+                 (const Runtime__V1__StreamPodSandboxesResponse *message,
+                  void *closure_data);
 typedef void (*Runtime__V1__SwapUsage_Closure)
                  (const Runtime__V1__SwapUsage *message,
                   void *closure_data);
@@ -6038,6 +6691,12 @@ typedef void (*Runtime__V1__UpdateContainerResourcesRequest_Closure)
                   void *closure_data);
 typedef void (*Runtime__V1__UpdateContainerResourcesResponse_Closure)
                  (const Runtime__V1__UpdateContainerResourcesResponse *message,
+                  void *closure_data);
+typedef void (*Runtime__V1__UpdatePodSandboxResourcesRequest_Closure)
+                 (const Runtime__V1__UpdatePodSandboxResourcesRequest *message,
+                  void *closure_data);
+typedef void (*Runtime__V1__UpdatePodSandboxResourcesResponse_Closure)
+                 (const Runtime__V1__UpdatePodSandboxResourcesResponse *message,
                   void *closure_data);
 typedef void (*Runtime__V1__UpdateRuntimeConfigRequest_Closure)
                  (const Runtime__V1__UpdateRuntimeConfigRequest *message,
@@ -6126,6 +6785,10 @@ struct Runtime__V1__ImageService_Service
                        const Runtime__V1__RemoveImageRequest *input,
                        Runtime__V1__RemoveImageResponse_Closure closure,
                        void *closure_data);
+  void (*stream_images)(Runtime__V1__ImageService_Service *service,
+                        const Runtime__V1__StreamImagesRequest *input,
+                        Runtime__V1__StreamImagesResponse_Closure closure,
+                        void *closure_data);
 };
 typedef void (*Runtime__V1__ImageService_ServiceDestroy)(Runtime__V1__ImageService_Service *);
 void runtime__v1__image_service__init (Runtime__V1__ImageService_Service *service,
@@ -6138,7 +6801,8 @@ void runtime__v1__image_service__init (Runtime__V1__ImageService_Service *servic
       function_prefix__ ## image_status,\
       function_prefix__ ## list_images,\
       function_prefix__ ## pull_image,\
-      function_prefix__ ## remove_image  }
+      function_prefix__ ## remove_image,\
+      function_prefix__ ## stream_images  }
 void runtime__v1__image_service__image_fs_info(ProtobufCService *service,
                                                const Runtime__V1__ImageFsInfoRequest *input,
                                                Runtime__V1__ImageFsInfoResponse_Closure closure,
@@ -6159,6 +6823,10 @@ void runtime__v1__image_service__remove_image(ProtobufCService *service,
                                               const Runtime__V1__RemoveImageRequest *input,
                                               Runtime__V1__RemoveImageResponse_Closure closure,
                                               void *closure_data);
+void runtime__v1__image_service__stream_images(ProtobufCService *service,
+                                               const Runtime__V1__StreamImagesRequest *input,
+                                               Runtime__V1__StreamImagesResponse_Closure closure,
+                                               void *closure_data);
 typedef struct Runtime__V1__RuntimeService_Service Runtime__V1__RuntimeService_Service;
 struct Runtime__V1__RuntimeService_Service
 {
@@ -6267,10 +6935,34 @@ struct Runtime__V1__RuntimeService_Service
                            const Runtime__V1__StopPodSandboxRequest *input,
                            Runtime__V1__StopPodSandboxResponse_Closure closure,
                            void *closure_data);
+  void (*stream_container_stats)(Runtime__V1__RuntimeService_Service *service,
+                                 const Runtime__V1__StreamContainerStatsRequest *input,
+                                 Runtime__V1__StreamContainerStatsResponse_Closure closure,
+                                 void *closure_data);
+  void (*stream_containers)(Runtime__V1__RuntimeService_Service *service,
+                            const Runtime__V1__StreamContainersRequest *input,
+                            Runtime__V1__StreamContainersResponse_Closure closure,
+                            void *closure_data);
+  void (*stream_pod_sandbox_metrics)(Runtime__V1__RuntimeService_Service *service,
+                                     const Runtime__V1__StreamPodSandboxMetricsRequest *input,
+                                     Runtime__V1__StreamPodSandboxMetricsResponse_Closure closure,
+                                     void *closure_data);
+  void (*stream_pod_sandbox_stats)(Runtime__V1__RuntimeService_Service *service,
+                                   const Runtime__V1__StreamPodSandboxStatsRequest *input,
+                                   Runtime__V1__StreamPodSandboxStatsResponse_Closure closure,
+                                   void *closure_data);
+  void (*stream_pod_sandboxes)(Runtime__V1__RuntimeService_Service *service,
+                               const Runtime__V1__StreamPodSandboxesRequest *input,
+                               Runtime__V1__StreamPodSandboxesResponse_Closure closure,
+                               void *closure_data);
   void (*update_container_resources)(Runtime__V1__RuntimeService_Service *service,
                                      const Runtime__V1__UpdateContainerResourcesRequest *input,
                                      Runtime__V1__UpdateContainerResourcesResponse_Closure closure,
                                      void *closure_data);
+  void (*update_pod_sandbox_resources)(Runtime__V1__RuntimeService_Service *service,
+                                       const Runtime__V1__UpdatePodSandboxResourcesRequest *input,
+                                       Runtime__V1__UpdatePodSandboxResourcesResponse_Closure closure,
+                                       void *closure_data);
   void (*update_runtime_config)(Runtime__V1__RuntimeService_Service *service,
                                 const Runtime__V1__UpdateRuntimeConfigRequest *input,
                                 Runtime__V1__UpdateRuntimeConfigResponse_Closure closure,
@@ -6313,7 +7005,13 @@ void runtime__v1__runtime_service__init (Runtime__V1__RuntimeService_Service *se
       function_prefix__ ## status,\
       function_prefix__ ## stop_container,\
       function_prefix__ ## stop_pod_sandbox,\
+      function_prefix__ ## stream_container_stats,\
+      function_prefix__ ## stream_containers,\
+      function_prefix__ ## stream_pod_sandbox_metrics,\
+      function_prefix__ ## stream_pod_sandbox_stats,\
+      function_prefix__ ## stream_pod_sandboxes,\
       function_prefix__ ## update_container_resources,\
+      function_prefix__ ## update_pod_sandbox_resources,\
       function_prefix__ ## update_runtime_config,\
       function_prefix__ ## version  }
 void runtime__v1__runtime_service__attach(ProtobufCService *service,
@@ -6420,10 +7118,34 @@ void runtime__v1__runtime_service__stop_pod_sandbox(ProtobufCService *service,
                                                     const Runtime__V1__StopPodSandboxRequest *input,
                                                     Runtime__V1__StopPodSandboxResponse_Closure closure,
                                                     void *closure_data);
+void runtime__v1__runtime_service__stream_container_stats(ProtobufCService *service,
+                                                          const Runtime__V1__StreamContainerStatsRequest *input,
+                                                          Runtime__V1__StreamContainerStatsResponse_Closure closure,
+                                                          void *closure_data);
+void runtime__v1__runtime_service__stream_containers(ProtobufCService *service,
+                                                     const Runtime__V1__StreamContainersRequest *input,
+                                                     Runtime__V1__StreamContainersResponse_Closure closure,
+                                                     void *closure_data);
+void runtime__v1__runtime_service__stream_pod_sandbox_metrics(ProtobufCService *service,
+                                                              const Runtime__V1__StreamPodSandboxMetricsRequest *input,
+                                                              Runtime__V1__StreamPodSandboxMetricsResponse_Closure closure,
+                                                              void *closure_data);
+void runtime__v1__runtime_service__stream_pod_sandbox_stats(ProtobufCService *service,
+                                                            const Runtime__V1__StreamPodSandboxStatsRequest *input,
+                                                            Runtime__V1__StreamPodSandboxStatsResponse_Closure closure,
+                                                            void *closure_data);
+void runtime__v1__runtime_service__stream_pod_sandboxes(ProtobufCService *service,
+                                                        const Runtime__V1__StreamPodSandboxesRequest *input,
+                                                        Runtime__V1__StreamPodSandboxesResponse_Closure closure,
+                                                        void *closure_data);
 void runtime__v1__runtime_service__update_container_resources(ProtobufCService *service,
                                                               const Runtime__V1__UpdateContainerResourcesRequest *input,
                                                               Runtime__V1__UpdateContainerResourcesResponse_Closure closure,
                                                               void *closure_data);
+void runtime__v1__runtime_service__update_pod_sandbox_resources(ProtobufCService *service,
+                                                                const Runtime__V1__UpdatePodSandboxResourcesRequest *input,
+                                                                Runtime__V1__UpdatePodSandboxResourcesResponse_Closure closure,
+                                                                void *closure_data);
 void runtime__v1__runtime_service__update_runtime_config(ProtobufCService *service,
                                                          const Runtime__V1__UpdateRuntimeConfigRequest *input,
                                                          Runtime__V1__UpdateRuntimeConfigResponse_Closure closure,
@@ -6443,6 +7165,7 @@ extern const ProtobufCEnumDescriptor    runtime__v1__mount_propagation__descript
 extern const ProtobufCEnumDescriptor    runtime__v1__namespace_mode__descriptor;
 extern const ProtobufCEnumDescriptor    runtime__v1__pod_sandbox_state__descriptor;
 extern const ProtobufCEnumDescriptor    runtime__v1__protocol__descriptor;
+extern const ProtobufCEnumDescriptor    runtime__v1__signal__descriptor;
 extern const ProtobufCEnumDescriptor    runtime__v1__supplemental_groups_policy__descriptor;
 extern const ProtobufCMessageDescriptor runtime__v1__attach_request__descriptor;
 extern const ProtobufCMessageDescriptor runtime__v1__attach_response__descriptor;
@@ -6503,6 +7226,7 @@ extern const ProtobufCMessageDescriptor runtime__v1__image_status_request__descr
 extern const ProtobufCMessageDescriptor runtime__v1__image_status_response__descriptor;
 extern const ProtobufCMessageDescriptor runtime__v1__image_status_response__info_entry__descriptor;
 extern const ProtobufCMessageDescriptor runtime__v1__int64_value__descriptor;
+extern const ProtobufCMessageDescriptor runtime__v1__io_usage__descriptor;
 extern const ProtobufCMessageDescriptor runtime__v1__key_value__descriptor;
 extern const ProtobufCMessageDescriptor runtime__v1__linux_container_config__descriptor;
 extern const ProtobufCMessageDescriptor runtime__v1__linux_container_resources__descriptor;
@@ -6569,6 +7293,8 @@ extern const ProtobufCMessageDescriptor runtime__v1__port_forward_request__descr
 extern const ProtobufCMessageDescriptor runtime__v1__port_forward_response__descriptor;
 extern const ProtobufCMessageDescriptor runtime__v1__port_mapping__descriptor;
 extern const ProtobufCMessageDescriptor runtime__v1__process_usage__descriptor;
+extern const ProtobufCMessageDescriptor runtime__v1__psi_data__descriptor;
+extern const ProtobufCMessageDescriptor runtime__v1__psi_stats__descriptor;
 extern const ProtobufCMessageDescriptor runtime__v1__pull_image_request__descriptor;
 extern const ProtobufCMessageDescriptor runtime__v1__pull_image_response__descriptor;
 extern const ProtobufCMessageDescriptor runtime__v1__remove_container_request__descriptor;
@@ -6601,11 +7327,25 @@ extern const ProtobufCMessageDescriptor runtime__v1__stop_container_request__des
 extern const ProtobufCMessageDescriptor runtime__v1__stop_container_response__descriptor;
 extern const ProtobufCMessageDescriptor runtime__v1__stop_pod_sandbox_request__descriptor;
 extern const ProtobufCMessageDescriptor runtime__v1__stop_pod_sandbox_response__descriptor;
+extern const ProtobufCMessageDescriptor runtime__v1__stream_container_stats_request__descriptor;
+extern const ProtobufCMessageDescriptor runtime__v1__stream_container_stats_response__descriptor;
+extern const ProtobufCMessageDescriptor runtime__v1__stream_containers_request__descriptor;
+extern const ProtobufCMessageDescriptor runtime__v1__stream_containers_response__descriptor;
+extern const ProtobufCMessageDescriptor runtime__v1__stream_images_request__descriptor;
+extern const ProtobufCMessageDescriptor runtime__v1__stream_images_response__descriptor;
+extern const ProtobufCMessageDescriptor runtime__v1__stream_pod_sandbox_metrics_request__descriptor;
+extern const ProtobufCMessageDescriptor runtime__v1__stream_pod_sandbox_metrics_response__descriptor;
+extern const ProtobufCMessageDescriptor runtime__v1__stream_pod_sandbox_stats_request__descriptor;
+extern const ProtobufCMessageDescriptor runtime__v1__stream_pod_sandbox_stats_response__descriptor;
+extern const ProtobufCMessageDescriptor runtime__v1__stream_pod_sandboxes_request__descriptor;
+extern const ProtobufCMessageDescriptor runtime__v1__stream_pod_sandboxes_response__descriptor;
 extern const ProtobufCMessageDescriptor runtime__v1__swap_usage__descriptor;
 extern const ProtobufCMessageDescriptor runtime__v1__uint64_value__descriptor;
 extern const ProtobufCMessageDescriptor runtime__v1__update_container_resources_request__descriptor;
 extern const ProtobufCMessageDescriptor runtime__v1__update_container_resources_request__annotations_entry__descriptor;
 extern const ProtobufCMessageDescriptor runtime__v1__update_container_resources_response__descriptor;
+extern const ProtobufCMessageDescriptor runtime__v1__update_pod_sandbox_resources_request__descriptor;
+extern const ProtobufCMessageDescriptor runtime__v1__update_pod_sandbox_resources_response__descriptor;
 extern const ProtobufCMessageDescriptor runtime__v1__update_runtime_config_request__descriptor;
 extern const ProtobufCMessageDescriptor runtime__v1__update_runtime_config_response__descriptor;
 extern const ProtobufCMessageDescriptor runtime__v1__user_namespace__descriptor;

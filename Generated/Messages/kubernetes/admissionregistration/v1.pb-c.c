@@ -7,6 +7,51 @@
 #endif
 
 #include "kubernetes/admissionregistration/v1.pb-c.h"
+void   k8s__io__api__admissionregistration__v1__apply_configuration__init
+                     (K8s__Io__Api__Admissionregistration__V1__ApplyConfiguration         *message)
+{
+  static const K8s__Io__Api__Admissionregistration__V1__ApplyConfiguration init_value = K8S__IO__API__ADMISSIONREGISTRATION__V1__APPLY_CONFIGURATION__INIT;
+  *message = init_value;
+}
+size_t k8s__io__api__admissionregistration__v1__apply_configuration__get_packed_size
+                     (const K8s__Io__Api__Admissionregistration__V1__ApplyConfiguration *message)
+{
+  assert(message->base.descriptor == &k8s__io__api__admissionregistration__v1__apply_configuration__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t k8s__io__api__admissionregistration__v1__apply_configuration__pack
+                     (const K8s__Io__Api__Admissionregistration__V1__ApplyConfiguration *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &k8s__io__api__admissionregistration__v1__apply_configuration__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t k8s__io__api__admissionregistration__v1__apply_configuration__pack_to_buffer
+                     (const K8s__Io__Api__Admissionregistration__V1__ApplyConfiguration *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &k8s__io__api__admissionregistration__v1__apply_configuration__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+K8s__Io__Api__Admissionregistration__V1__ApplyConfiguration *
+       k8s__io__api__admissionregistration__v1__apply_configuration__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (K8s__Io__Api__Admissionregistration__V1__ApplyConfiguration *)
+     protobuf_c_message_unpack (&k8s__io__api__admissionregistration__v1__apply_configuration__descriptor,
+                                allocator, len, data);
+}
+void   k8s__io__api__admissionregistration__v1__apply_configuration__free_unpacked
+                     (K8s__Io__Api__Admissionregistration__V1__ApplyConfiguration *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &k8s__io__api__admissionregistration__v1__apply_configuration__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 void   k8s__io__api__admissionregistration__v1__audit_annotation__init
                      (K8s__Io__Api__Admissionregistration__V1__AuditAnnotation         *message)
 {
@@ -97,6 +142,51 @@ void   k8s__io__api__admissionregistration__v1__expression_warning__free_unpacke
   assert(message->base.descriptor == &k8s__io__api__admissionregistration__v1__expression_warning__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+void   k8s__io__api__admissionregistration__v1__jsonpatch__init
+                     (K8s__Io__Api__Admissionregistration__V1__JSONPatch         *message)
+{
+  static const K8s__Io__Api__Admissionregistration__V1__JSONPatch init_value = K8S__IO__API__ADMISSIONREGISTRATION__V1__JSONPATCH__INIT;
+  *message = init_value;
+}
+size_t k8s__io__api__admissionregistration__v1__jsonpatch__get_packed_size
+                     (const K8s__Io__Api__Admissionregistration__V1__JSONPatch *message)
+{
+  assert(message->base.descriptor == &k8s__io__api__admissionregistration__v1__jsonpatch__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t k8s__io__api__admissionregistration__v1__jsonpatch__pack
+                     (const K8s__Io__Api__Admissionregistration__V1__JSONPatch *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &k8s__io__api__admissionregistration__v1__jsonpatch__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t k8s__io__api__admissionregistration__v1__jsonpatch__pack_to_buffer
+                     (const K8s__Io__Api__Admissionregistration__V1__JSONPatch *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &k8s__io__api__admissionregistration__v1__jsonpatch__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+K8s__Io__Api__Admissionregistration__V1__JSONPatch *
+       k8s__io__api__admissionregistration__v1__jsonpatch__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (K8s__Io__Api__Admissionregistration__V1__JSONPatch *)
+     protobuf_c_message_unpack (&k8s__io__api__admissionregistration__v1__jsonpatch__descriptor,
+                                allocator, len, data);
+}
+void   k8s__io__api__admissionregistration__v1__jsonpatch__free_unpacked
+                     (K8s__Io__Api__Admissionregistration__V1__JSONPatch *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &k8s__io__api__admissionregistration__v1__jsonpatch__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 void   k8s__io__api__admissionregistration__v1__match_condition__init
                      (K8s__Io__Api__Admissionregistration__V1__MatchCondition         *message)
 {
@@ -185,6 +275,276 @@ void   k8s__io__api__admissionregistration__v1__match_resources__free_unpacked
   if(!message)
     return;
   assert(message->base.descriptor == &k8s__io__api__admissionregistration__v1__match_resources__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   k8s__io__api__admissionregistration__v1__mutating_admission_policy__init
+                     (K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicy         *message)
+{
+  static const K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicy init_value = K8S__IO__API__ADMISSIONREGISTRATION__V1__MUTATING_ADMISSION_POLICY__INIT;
+  *message = init_value;
+}
+size_t k8s__io__api__admissionregistration__v1__mutating_admission_policy__get_packed_size
+                     (const K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicy *message)
+{
+  assert(message->base.descriptor == &k8s__io__api__admissionregistration__v1__mutating_admission_policy__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t k8s__io__api__admissionregistration__v1__mutating_admission_policy__pack
+                     (const K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicy *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &k8s__io__api__admissionregistration__v1__mutating_admission_policy__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t k8s__io__api__admissionregistration__v1__mutating_admission_policy__pack_to_buffer
+                     (const K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicy *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &k8s__io__api__admissionregistration__v1__mutating_admission_policy__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicy *
+       k8s__io__api__admissionregistration__v1__mutating_admission_policy__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicy *)
+     protobuf_c_message_unpack (&k8s__io__api__admissionregistration__v1__mutating_admission_policy__descriptor,
+                                allocator, len, data);
+}
+void   k8s__io__api__admissionregistration__v1__mutating_admission_policy__free_unpacked
+                     (K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicy *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &k8s__io__api__admissionregistration__v1__mutating_admission_policy__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   k8s__io__api__admissionregistration__v1__mutating_admission_policy_binding__init
+                     (K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyBinding         *message)
+{
+  static const K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyBinding init_value = K8S__IO__API__ADMISSIONREGISTRATION__V1__MUTATING_ADMISSION_POLICY_BINDING__INIT;
+  *message = init_value;
+}
+size_t k8s__io__api__admissionregistration__v1__mutating_admission_policy_binding__get_packed_size
+                     (const K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyBinding *message)
+{
+  assert(message->base.descriptor == &k8s__io__api__admissionregistration__v1__mutating_admission_policy_binding__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t k8s__io__api__admissionregistration__v1__mutating_admission_policy_binding__pack
+                     (const K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyBinding *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &k8s__io__api__admissionregistration__v1__mutating_admission_policy_binding__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t k8s__io__api__admissionregistration__v1__mutating_admission_policy_binding__pack_to_buffer
+                     (const K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyBinding *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &k8s__io__api__admissionregistration__v1__mutating_admission_policy_binding__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyBinding *
+       k8s__io__api__admissionregistration__v1__mutating_admission_policy_binding__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyBinding *)
+     protobuf_c_message_unpack (&k8s__io__api__admissionregistration__v1__mutating_admission_policy_binding__descriptor,
+                                allocator, len, data);
+}
+void   k8s__io__api__admissionregistration__v1__mutating_admission_policy_binding__free_unpacked
+                     (K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyBinding *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &k8s__io__api__admissionregistration__v1__mutating_admission_policy_binding__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   k8s__io__api__admissionregistration__v1__mutating_admission_policy_binding_list__init
+                     (K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyBindingList         *message)
+{
+  static const K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyBindingList init_value = K8S__IO__API__ADMISSIONREGISTRATION__V1__MUTATING_ADMISSION_POLICY_BINDING_LIST__INIT;
+  *message = init_value;
+}
+size_t k8s__io__api__admissionregistration__v1__mutating_admission_policy_binding_list__get_packed_size
+                     (const K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyBindingList *message)
+{
+  assert(message->base.descriptor == &k8s__io__api__admissionregistration__v1__mutating_admission_policy_binding_list__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t k8s__io__api__admissionregistration__v1__mutating_admission_policy_binding_list__pack
+                     (const K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyBindingList *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &k8s__io__api__admissionregistration__v1__mutating_admission_policy_binding_list__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t k8s__io__api__admissionregistration__v1__mutating_admission_policy_binding_list__pack_to_buffer
+                     (const K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyBindingList *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &k8s__io__api__admissionregistration__v1__mutating_admission_policy_binding_list__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyBindingList *
+       k8s__io__api__admissionregistration__v1__mutating_admission_policy_binding_list__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyBindingList *)
+     protobuf_c_message_unpack (&k8s__io__api__admissionregistration__v1__mutating_admission_policy_binding_list__descriptor,
+                                allocator, len, data);
+}
+void   k8s__io__api__admissionregistration__v1__mutating_admission_policy_binding_list__free_unpacked
+                     (K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyBindingList *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &k8s__io__api__admissionregistration__v1__mutating_admission_policy_binding_list__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   k8s__io__api__admissionregistration__v1__mutating_admission_policy_binding_spec__init
+                     (K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyBindingSpec         *message)
+{
+  static const K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyBindingSpec init_value = K8S__IO__API__ADMISSIONREGISTRATION__V1__MUTATING_ADMISSION_POLICY_BINDING_SPEC__INIT;
+  *message = init_value;
+}
+size_t k8s__io__api__admissionregistration__v1__mutating_admission_policy_binding_spec__get_packed_size
+                     (const K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyBindingSpec *message)
+{
+  assert(message->base.descriptor == &k8s__io__api__admissionregistration__v1__mutating_admission_policy_binding_spec__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t k8s__io__api__admissionregistration__v1__mutating_admission_policy_binding_spec__pack
+                     (const K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyBindingSpec *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &k8s__io__api__admissionregistration__v1__mutating_admission_policy_binding_spec__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t k8s__io__api__admissionregistration__v1__mutating_admission_policy_binding_spec__pack_to_buffer
+                     (const K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyBindingSpec *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &k8s__io__api__admissionregistration__v1__mutating_admission_policy_binding_spec__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyBindingSpec *
+       k8s__io__api__admissionregistration__v1__mutating_admission_policy_binding_spec__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyBindingSpec *)
+     protobuf_c_message_unpack (&k8s__io__api__admissionregistration__v1__mutating_admission_policy_binding_spec__descriptor,
+                                allocator, len, data);
+}
+void   k8s__io__api__admissionregistration__v1__mutating_admission_policy_binding_spec__free_unpacked
+                     (K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyBindingSpec *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &k8s__io__api__admissionregistration__v1__mutating_admission_policy_binding_spec__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   k8s__io__api__admissionregistration__v1__mutating_admission_policy_list__init
+                     (K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyList         *message)
+{
+  static const K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyList init_value = K8S__IO__API__ADMISSIONREGISTRATION__V1__MUTATING_ADMISSION_POLICY_LIST__INIT;
+  *message = init_value;
+}
+size_t k8s__io__api__admissionregistration__v1__mutating_admission_policy_list__get_packed_size
+                     (const K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyList *message)
+{
+  assert(message->base.descriptor == &k8s__io__api__admissionregistration__v1__mutating_admission_policy_list__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t k8s__io__api__admissionregistration__v1__mutating_admission_policy_list__pack
+                     (const K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyList *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &k8s__io__api__admissionregistration__v1__mutating_admission_policy_list__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t k8s__io__api__admissionregistration__v1__mutating_admission_policy_list__pack_to_buffer
+                     (const K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyList *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &k8s__io__api__admissionregistration__v1__mutating_admission_policy_list__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyList *
+       k8s__io__api__admissionregistration__v1__mutating_admission_policy_list__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyList *)
+     protobuf_c_message_unpack (&k8s__io__api__admissionregistration__v1__mutating_admission_policy_list__descriptor,
+                                allocator, len, data);
+}
+void   k8s__io__api__admissionregistration__v1__mutating_admission_policy_list__free_unpacked
+                     (K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyList *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &k8s__io__api__admissionregistration__v1__mutating_admission_policy_list__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   k8s__io__api__admissionregistration__v1__mutating_admission_policy_spec__init
+                     (K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicySpec         *message)
+{
+  static const K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicySpec init_value = K8S__IO__API__ADMISSIONREGISTRATION__V1__MUTATING_ADMISSION_POLICY_SPEC__INIT;
+  *message = init_value;
+}
+size_t k8s__io__api__admissionregistration__v1__mutating_admission_policy_spec__get_packed_size
+                     (const K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicySpec *message)
+{
+  assert(message->base.descriptor == &k8s__io__api__admissionregistration__v1__mutating_admission_policy_spec__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t k8s__io__api__admissionregistration__v1__mutating_admission_policy_spec__pack
+                     (const K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicySpec *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &k8s__io__api__admissionregistration__v1__mutating_admission_policy_spec__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t k8s__io__api__admissionregistration__v1__mutating_admission_policy_spec__pack_to_buffer
+                     (const K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicySpec *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &k8s__io__api__admissionregistration__v1__mutating_admission_policy_spec__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicySpec *
+       k8s__io__api__admissionregistration__v1__mutating_admission_policy_spec__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicySpec *)
+     protobuf_c_message_unpack (&k8s__io__api__admissionregistration__v1__mutating_admission_policy_spec__descriptor,
+                                allocator, len, data);
+}
+void   k8s__io__api__admissionregistration__v1__mutating_admission_policy_spec__free_unpacked
+                     (K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicySpec *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &k8s__io__api__admissionregistration__v1__mutating_admission_policy_spec__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
 void   k8s__io__api__admissionregistration__v1__mutating_webhook__init
@@ -320,6 +680,51 @@ void   k8s__io__api__admissionregistration__v1__mutating_webhook_configuration_l
   if(!message)
     return;
   assert(message->base.descriptor == &k8s__io__api__admissionregistration__v1__mutating_webhook_configuration_list__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   k8s__io__api__admissionregistration__v1__mutation__init
+                     (K8s__Io__Api__Admissionregistration__V1__Mutation         *message)
+{
+  static const K8s__Io__Api__Admissionregistration__V1__Mutation init_value = K8S__IO__API__ADMISSIONREGISTRATION__V1__MUTATION__INIT;
+  *message = init_value;
+}
+size_t k8s__io__api__admissionregistration__v1__mutation__get_packed_size
+                     (const K8s__Io__Api__Admissionregistration__V1__Mutation *message)
+{
+  assert(message->base.descriptor == &k8s__io__api__admissionregistration__v1__mutation__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t k8s__io__api__admissionregistration__v1__mutation__pack
+                     (const K8s__Io__Api__Admissionregistration__V1__Mutation *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &k8s__io__api__admissionregistration__v1__mutation__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t k8s__io__api__admissionregistration__v1__mutation__pack_to_buffer
+                     (const K8s__Io__Api__Admissionregistration__V1__Mutation *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &k8s__io__api__admissionregistration__v1__mutation__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+K8s__Io__Api__Admissionregistration__V1__Mutation *
+       k8s__io__api__admissionregistration__v1__mutation__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (K8s__Io__Api__Admissionregistration__V1__Mutation *)
+     protobuf_c_message_unpack (&k8s__io__api__admissionregistration__v1__mutation__descriptor,
+                                allocator, len, data);
+}
+void   k8s__io__api__admissionregistration__v1__mutation__free_unpacked
+                     (K8s__Io__Api__Admissionregistration__V1__Mutation *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &k8s__io__api__admissionregistration__v1__mutation__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
 void   k8s__io__api__admissionregistration__v1__named_rule_with_operations__init
@@ -1222,6 +1627,44 @@ void   k8s__io__api__admissionregistration__v1__webhook_client_config__free_unpa
   assert(message->base.descriptor == &k8s__io__api__admissionregistration__v1__webhook_client_config__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+static const ProtobufCFieldDescriptor k8s__io__api__admissionregistration__v1__apply_configuration__field_descriptors[1] =
+{
+  {
+    "expression",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Admissionregistration__V1__ApplyConfiguration, expression),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned k8s__io__api__admissionregistration__v1__apply_configuration__field_indices_by_name[] = {
+  0,   /* field[0] = expression */
+};
+static const ProtobufCIntRange k8s__io__api__admissionregistration__v1__apply_configuration__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor k8s__io__api__admissionregistration__v1__apply_configuration__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "k8s.io.api.admissionregistration.v1.ApplyConfiguration",
+  "ApplyConfiguration",
+  "K8s__Io__Api__Admissionregistration__V1__ApplyConfiguration",
+  "k8s.io.api.admissionregistration.v1",
+  sizeof(K8s__Io__Api__Admissionregistration__V1__ApplyConfiguration),
+  1,
+  k8s__io__api__admissionregistration__v1__apply_configuration__field_descriptors,
+  k8s__io__api__admissionregistration__v1__apply_configuration__field_indices_by_name,
+  1,  k8s__io__api__admissionregistration__v1__apply_configuration__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__admissionregistration__v1__apply_configuration__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
 static const ProtobufCFieldDescriptor k8s__io__api__admissionregistration__v1__audit_annotation__field_descriptors[2] =
 {
   {
@@ -1322,6 +1765,44 @@ const ProtobufCMessageDescriptor k8s__io__api__admissionregistration__v1__expres
   k8s__io__api__admissionregistration__v1__expression_warning__field_indices_by_name,
   1,  k8s__io__api__admissionregistration__v1__expression_warning__number_ranges,
   (ProtobufCMessageInit) k8s__io__api__admissionregistration__v1__expression_warning__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor k8s__io__api__admissionregistration__v1__jsonpatch__field_descriptors[1] =
+{
+  {
+    "expression",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Admissionregistration__V1__JSONPatch, expression),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned k8s__io__api__admissionregistration__v1__jsonpatch__field_indices_by_name[] = {
+  0,   /* field[0] = expression */
+};
+static const ProtobufCIntRange k8s__io__api__admissionregistration__v1__jsonpatch__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor k8s__io__api__admissionregistration__v1__jsonpatch__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "k8s.io.api.admissionregistration.v1.JSONPatch",
+  "JSONPatch",
+  "K8s__Io__Api__Admissionregistration__V1__JSONPatch",
+  "k8s.io.api.admissionregistration.v1",
+  sizeof(K8s__Io__Api__Admissionregistration__V1__JSONPatch),
+  1,
+  k8s__io__api__admissionregistration__v1__jsonpatch__field_descriptors,
+  k8s__io__api__admissionregistration__v1__jsonpatch__field_indices_by_name,
+  1,  k8s__io__api__admissionregistration__v1__jsonpatch__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__admissionregistration__v1__jsonpatch__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor k8s__io__api__admissionregistration__v1__match_condition__field_descriptors[2] =
@@ -1464,6 +1945,390 @@ const ProtobufCMessageDescriptor k8s__io__api__admissionregistration__v1__match_
   k8s__io__api__admissionregistration__v1__match_resources__field_indices_by_name,
   2,  k8s__io__api__admissionregistration__v1__match_resources__number_ranges,
   (ProtobufCMessageInit) k8s__io__api__admissionregistration__v1__match_resources__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor k8s__io__api__admissionregistration__v1__mutating_admission_policy__field_descriptors[2] =
+{
+  {
+    "metadata",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicy, metadata),
+    &k8s__io__apimachinery__pkg__apis__meta__v1__object_meta__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "spec",
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicy, spec),
+    &k8s__io__api__admissionregistration__v1__mutating_admission_policy_spec__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned k8s__io__api__admissionregistration__v1__mutating_admission_policy__field_indices_by_name[] = {
+  0,   /* field[0] = metadata */
+  1,   /* field[1] = spec */
+};
+static const ProtobufCIntRange k8s__io__api__admissionregistration__v1__mutating_admission_policy__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor k8s__io__api__admissionregistration__v1__mutating_admission_policy__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "k8s.io.api.admissionregistration.v1.MutatingAdmissionPolicy",
+  "MutatingAdmissionPolicy",
+  "K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicy",
+  "k8s.io.api.admissionregistration.v1",
+  sizeof(K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicy),
+  2,
+  k8s__io__api__admissionregistration__v1__mutating_admission_policy__field_descriptors,
+  k8s__io__api__admissionregistration__v1__mutating_admission_policy__field_indices_by_name,
+  1,  k8s__io__api__admissionregistration__v1__mutating_admission_policy__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__admissionregistration__v1__mutating_admission_policy__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor k8s__io__api__admissionregistration__v1__mutating_admission_policy_binding__field_descriptors[2] =
+{
+  {
+    "metadata",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyBinding, metadata),
+    &k8s__io__apimachinery__pkg__apis__meta__v1__object_meta__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "spec",
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyBinding, spec),
+    &k8s__io__api__admissionregistration__v1__mutating_admission_policy_binding_spec__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned k8s__io__api__admissionregistration__v1__mutating_admission_policy_binding__field_indices_by_name[] = {
+  0,   /* field[0] = metadata */
+  1,   /* field[1] = spec */
+};
+static const ProtobufCIntRange k8s__io__api__admissionregistration__v1__mutating_admission_policy_binding__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor k8s__io__api__admissionregistration__v1__mutating_admission_policy_binding__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "k8s.io.api.admissionregistration.v1.MutatingAdmissionPolicyBinding",
+  "MutatingAdmissionPolicyBinding",
+  "K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyBinding",
+  "k8s.io.api.admissionregistration.v1",
+  sizeof(K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyBinding),
+  2,
+  k8s__io__api__admissionregistration__v1__mutating_admission_policy_binding__field_descriptors,
+  k8s__io__api__admissionregistration__v1__mutating_admission_policy_binding__field_indices_by_name,
+  1,  k8s__io__api__admissionregistration__v1__mutating_admission_policy_binding__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__admissionregistration__v1__mutating_admission_policy_binding__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor k8s__io__api__admissionregistration__v1__mutating_admission_policy_binding_list__field_descriptors[2] =
+{
+  {
+    "metadata",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyBindingList, metadata),
+    &k8s__io__apimachinery__pkg__apis__meta__v1__list_meta__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "items",
+    2,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyBindingList, n_items),
+    offsetof(K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyBindingList, items),
+    &k8s__io__api__admissionregistration__v1__mutating_admission_policy_binding__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned k8s__io__api__admissionregistration__v1__mutating_admission_policy_binding_list__field_indices_by_name[] = {
+  1,   /* field[1] = items */
+  0,   /* field[0] = metadata */
+};
+static const ProtobufCIntRange k8s__io__api__admissionregistration__v1__mutating_admission_policy_binding_list__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor k8s__io__api__admissionregistration__v1__mutating_admission_policy_binding_list__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "k8s.io.api.admissionregistration.v1.MutatingAdmissionPolicyBindingList",
+  "MutatingAdmissionPolicyBindingList",
+  "K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyBindingList",
+  "k8s.io.api.admissionregistration.v1",
+  sizeof(K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyBindingList),
+  2,
+  k8s__io__api__admissionregistration__v1__mutating_admission_policy_binding_list__field_descriptors,
+  k8s__io__api__admissionregistration__v1__mutating_admission_policy_binding_list__field_indices_by_name,
+  1,  k8s__io__api__admissionregistration__v1__mutating_admission_policy_binding_list__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__admissionregistration__v1__mutating_admission_policy_binding_list__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor k8s__io__api__admissionregistration__v1__mutating_admission_policy_binding_spec__field_descriptors[3] =
+{
+  {
+    "policyName",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyBindingSpec, policyname),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "paramRef",
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyBindingSpec, paramref),
+    &k8s__io__api__admissionregistration__v1__param_ref__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "matchResources",
+    3,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyBindingSpec, matchresources),
+    &k8s__io__api__admissionregistration__v1__match_resources__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned k8s__io__api__admissionregistration__v1__mutating_admission_policy_binding_spec__field_indices_by_name[] = {
+  2,   /* field[2] = matchResources */
+  1,   /* field[1] = paramRef */
+  0,   /* field[0] = policyName */
+};
+static const ProtobufCIntRange k8s__io__api__admissionregistration__v1__mutating_admission_policy_binding_spec__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor k8s__io__api__admissionregistration__v1__mutating_admission_policy_binding_spec__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "k8s.io.api.admissionregistration.v1.MutatingAdmissionPolicyBindingSpec",
+  "MutatingAdmissionPolicyBindingSpec",
+  "K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyBindingSpec",
+  "k8s.io.api.admissionregistration.v1",
+  sizeof(K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyBindingSpec),
+  3,
+  k8s__io__api__admissionregistration__v1__mutating_admission_policy_binding_spec__field_descriptors,
+  k8s__io__api__admissionregistration__v1__mutating_admission_policy_binding_spec__field_indices_by_name,
+  1,  k8s__io__api__admissionregistration__v1__mutating_admission_policy_binding_spec__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__admissionregistration__v1__mutating_admission_policy_binding_spec__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor k8s__io__api__admissionregistration__v1__mutating_admission_policy_list__field_descriptors[2] =
+{
+  {
+    "metadata",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyList, metadata),
+    &k8s__io__apimachinery__pkg__apis__meta__v1__list_meta__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "items",
+    2,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyList, n_items),
+    offsetof(K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyList, items),
+    &k8s__io__api__admissionregistration__v1__mutating_admission_policy__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned k8s__io__api__admissionregistration__v1__mutating_admission_policy_list__field_indices_by_name[] = {
+  1,   /* field[1] = items */
+  0,   /* field[0] = metadata */
+};
+static const ProtobufCIntRange k8s__io__api__admissionregistration__v1__mutating_admission_policy_list__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor k8s__io__api__admissionregistration__v1__mutating_admission_policy_list__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "k8s.io.api.admissionregistration.v1.MutatingAdmissionPolicyList",
+  "MutatingAdmissionPolicyList",
+  "K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyList",
+  "k8s.io.api.admissionregistration.v1",
+  sizeof(K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyList),
+  2,
+  k8s__io__api__admissionregistration__v1__mutating_admission_policy_list__field_descriptors,
+  k8s__io__api__admissionregistration__v1__mutating_admission_policy_list__field_indices_by_name,
+  1,  k8s__io__api__admissionregistration__v1__mutating_admission_policy_list__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__admissionregistration__v1__mutating_admission_policy_list__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor k8s__io__api__admissionregistration__v1__mutating_admission_policy_spec__field_descriptors[7] =
+{
+  {
+    "paramKind",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicySpec, paramkind),
+    &k8s__io__api__admissionregistration__v1__param_kind__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "matchConstraints",
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicySpec, matchconstraints),
+    &k8s__io__api__admissionregistration__v1__match_resources__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "variables",
+    3,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicySpec, n_variables),
+    offsetof(K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicySpec, variables),
+    &k8s__io__api__admissionregistration__v1__variable__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "mutations",
+    4,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicySpec, n_mutations),
+    offsetof(K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicySpec, mutations),
+    &k8s__io__api__admissionregistration__v1__mutation__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "failurePolicy",
+    5,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicySpec, failurepolicy),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "matchConditions",
+    6,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicySpec, n_matchconditions),
+    offsetof(K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicySpec, matchconditions),
+    &k8s__io__api__admissionregistration__v1__match_condition__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "reinvocationPolicy",
+    7,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicySpec, reinvocationpolicy),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned k8s__io__api__admissionregistration__v1__mutating_admission_policy_spec__field_indices_by_name[] = {
+  4,   /* field[4] = failurePolicy */
+  5,   /* field[5] = matchConditions */
+  1,   /* field[1] = matchConstraints */
+  3,   /* field[3] = mutations */
+  0,   /* field[0] = paramKind */
+  6,   /* field[6] = reinvocationPolicy */
+  2,   /* field[2] = variables */
+};
+static const ProtobufCIntRange k8s__io__api__admissionregistration__v1__mutating_admission_policy_spec__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 7 }
+};
+const ProtobufCMessageDescriptor k8s__io__api__admissionregistration__v1__mutating_admission_policy_spec__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "k8s.io.api.admissionregistration.v1.MutatingAdmissionPolicySpec",
+  "MutatingAdmissionPolicySpec",
+  "K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicySpec",
+  "k8s.io.api.admissionregistration.v1",
+  sizeof(K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicySpec),
+  7,
+  k8s__io__api__admissionregistration__v1__mutating_admission_policy_spec__field_descriptors,
+  k8s__io__api__admissionregistration__v1__mutating_admission_policy_spec__field_indices_by_name,
+  1,  k8s__io__api__admissionregistration__v1__mutating_admission_policy_spec__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__admissionregistration__v1__mutating_admission_policy_spec__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor k8s__io__api__admissionregistration__v1__mutating_webhook__field_descriptors[12] =
@@ -1747,6 +2612,70 @@ const ProtobufCMessageDescriptor k8s__io__api__admissionregistration__v1__mutati
   k8s__io__api__admissionregistration__v1__mutating_webhook_configuration_list__field_indices_by_name,
   1,  k8s__io__api__admissionregistration__v1__mutating_webhook_configuration_list__number_ranges,
   (ProtobufCMessageInit) k8s__io__api__admissionregistration__v1__mutating_webhook_configuration_list__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor k8s__io__api__admissionregistration__v1__mutation__field_descriptors[3] =
+{
+  {
+    "patchType",
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Admissionregistration__V1__Mutation, patchtype),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "applyConfiguration",
+    3,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Admissionregistration__V1__Mutation, applyconfiguration),
+    &k8s__io__api__admissionregistration__v1__apply_configuration__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "jsonPatch",
+    4,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Admissionregistration__V1__Mutation, jsonpatch),
+    &k8s__io__api__admissionregistration__v1__jsonpatch__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned k8s__io__api__admissionregistration__v1__mutation__field_indices_by_name[] = {
+  1,   /* field[1] = applyConfiguration */
+  2,   /* field[2] = jsonPatch */
+  0,   /* field[0] = patchType */
+};
+static const ProtobufCIntRange k8s__io__api__admissionregistration__v1__mutation__number_ranges[1 + 1] =
+{
+  { 2, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor k8s__io__api__admissionregistration__v1__mutation__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "k8s.io.api.admissionregistration.v1.Mutation",
+  "Mutation",
+  "K8s__Io__Api__Admissionregistration__V1__Mutation",
+  "k8s.io.api.admissionregistration.v1",
+  sizeof(K8s__Io__Api__Admissionregistration__V1__Mutation),
+  3,
+  k8s__io__api__admissionregistration__v1__mutation__field_descriptors,
+  k8s__io__api__admissionregistration__v1__mutation__field_indices_by_name,
+  1,  k8s__io__api__admissionregistration__v1__mutation__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__admissionregistration__v1__mutation__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor k8s__io__api__admissionregistration__v1__named_rule_with_operations__field_descriptors[2] =

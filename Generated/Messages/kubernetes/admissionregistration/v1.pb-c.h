@@ -17,13 +17,22 @@ PROTOBUF_C__BEGIN_DECLS
 #include "kubernetes/meta/v1.pb-c.h"
 #include "martlet/options.pb-c.h"
 
+typedef struct K8s__Io__Api__Admissionregistration__V1__ApplyConfiguration K8s__Io__Api__Admissionregistration__V1__ApplyConfiguration;
 typedef struct K8s__Io__Api__Admissionregistration__V1__AuditAnnotation K8s__Io__Api__Admissionregistration__V1__AuditAnnotation;
 typedef struct K8s__Io__Api__Admissionregistration__V1__ExpressionWarning K8s__Io__Api__Admissionregistration__V1__ExpressionWarning;
+typedef struct K8s__Io__Api__Admissionregistration__V1__JSONPatch K8s__Io__Api__Admissionregistration__V1__JSONPatch;
 typedef struct K8s__Io__Api__Admissionregistration__V1__MatchCondition K8s__Io__Api__Admissionregistration__V1__MatchCondition;
 typedef struct K8s__Io__Api__Admissionregistration__V1__MatchResources K8s__Io__Api__Admissionregistration__V1__MatchResources;
+typedef struct K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicy K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicy;
+typedef struct K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyBinding K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyBinding;
+typedef struct K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyBindingList K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyBindingList;
+typedef struct K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyBindingSpec K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyBindingSpec;
+typedef struct K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyList K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyList;
+typedef struct K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicySpec K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicySpec;
 typedef struct K8s__Io__Api__Admissionregistration__V1__MutatingWebhook K8s__Io__Api__Admissionregistration__V1__MutatingWebhook;
 typedef struct K8s__Io__Api__Admissionregistration__V1__MutatingWebhookConfiguration K8s__Io__Api__Admissionregistration__V1__MutatingWebhookConfiguration;
 typedef struct K8s__Io__Api__Admissionregistration__V1__MutatingWebhookConfigurationList K8s__Io__Api__Admissionregistration__V1__MutatingWebhookConfigurationList;
+typedef struct K8s__Io__Api__Admissionregistration__V1__Mutation K8s__Io__Api__Admissionregistration__V1__Mutation;
 typedef struct K8s__Io__Api__Admissionregistration__V1__NamedRuleWithOperations K8s__Io__Api__Admissionregistration__V1__NamedRuleWithOperations;
 typedef struct K8s__Io__Api__Admissionregistration__V1__ParamKind K8s__Io__Api__Admissionregistration__V1__ParamKind;
 typedef struct K8s__Io__Api__Admissionregistration__V1__ParamRef K8s__Io__Api__Admissionregistration__V1__ParamRef;
@@ -50,6 +59,23 @@ typedef struct K8s__Io__Api__Admissionregistration__V1__WebhookClientConfig K8s_
 
 
 /* --- messages --- */
+
+/*
+ * A mutation that is merged into the object, as server-side apply merges.
+ */
+struct  K8s__Io__Api__Admissionregistration__V1__ApplyConfiguration
+{
+  ProtobufCMessage base;
+  /*
+   * A CEL expression that builds the fields to merge, such as `Object{spec: Object.spec{replicas: 3}}`. It may not
+   * change atomic lists, maps or structs.
+   */
+  char *expression;
+};
+#define K8S__IO__API__ADMISSIONREGISTRATION__V1__APPLY_CONFIGURATION__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__admissionregistration__v1__apply_configuration__descriptor) \
+    , NULL }
+
 
 /*
  * An annotation for the audit log.
@@ -89,6 +115,23 @@ struct  K8s__Io__Api__Admissionregistration__V1__ExpressionWarning
 #define K8S__IO__API__ADMISSIONREGISTRATION__V1__EXPRESSION_WARNING__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__admissionregistration__v1__expression_warning__descriptor) \
     , NULL, NULL }
+
+
+/*
+ * A mutation in the form of a JSON patch (RFC 6902).
+ */
+struct  K8s__Io__Api__Admissionregistration__V1__JSONPatch
+{
+  ProtobufCMessage base;
+  /*
+   * A CEL expression that gives a list of operations, such as `[JSONPatch{op: "add", path: "/spec/replicas", value:
+   * 3}]`.
+   */
+  char *expression;
+};
+#define K8S__IO__API__ADMISSIONREGISTRATION__V1__JSONPATCH__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__admissionregistration__v1__jsonpatch__descriptor) \
+    , NULL }
 
 
 /*
@@ -143,6 +186,156 @@ struct  K8s__Io__Api__Admissionregistration__V1__MatchResources
 #define K8S__IO__API__ADMISSIONREGISTRATION__V1__MATCH_RESOURCES__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__admissionregistration__v1__match_resources__descriptor) \
     , NULL, NULL, 0,NULL, 0,NULL, NULL }
+
+
+/*
+ * CEL expressions that change objects during admission. A policy acts only through its bindings.
+ */
+struct  K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicy
+{
+  ProtobufCMessage base;
+  /*
+   * The object's name, namespace, labels, annotations and what the server keeps about it.
+   */
+  K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__ObjectMeta *metadata;
+  /*
+   * The requests that the policy matches, and its changes.
+   */
+  K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicySpec *spec;
+};
+#define K8S__IO__API__ADMISSIONREGISTRATION__V1__MUTATING_ADMISSION_POLICY__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__admissionregistration__v1__mutating_admission_policy__descriptor) \
+    , NULL, NULL }
+
+
+/*
+ * Puts a MutatingAdmissionPolicy into force, and gives it parameters.
+ */
+struct  K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyBinding
+{
+  ProtobufCMessage base;
+  /*
+   * The object's name, namespace, labels, annotations and what the server keeps about it.
+   */
+  K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__ObjectMeta *metadata;
+  /*
+   * The policy, its parameters, and the requests that it is limited to.
+   */
+  K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyBindingSpec *spec;
+};
+#define K8S__IO__API__ADMISSIONREGISTRATION__V1__MUTATING_ADMISSION_POLICY_BINDING__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__admissionregistration__v1__mutating_admission_policy_binding__descriptor) \
+    , NULL, NULL }
+
+
+/*
+ * A list of MutatingAdmissionPolicyBinding objects.
+ */
+struct  K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyBindingList
+{
+  ProtobufCMessage base;
+  /*
+   * The version of the list, and where a further page of it begins.
+   */
+  K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__ListMeta *metadata;
+  /*
+   * The objects of the list.
+   */
+  size_t n_items;
+  K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyBinding **items;
+};
+#define K8S__IO__API__ADMISSIONREGISTRATION__V1__MUTATING_ADMISSION_POLICY_BINDING_LIST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__admissionregistration__v1__mutating_admission_policy_binding_list__descriptor) \
+    , NULL, 0,NULL }
+
+
+/*
+ * The settings of a MutatingAdmissionPolicyBinding.
+ */
+struct  K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyBindingSpec
+{
+  ProtobufCMessage base;
+  /*
+   * The name of the policy. The binding does nothing while that policy is missing.
+   */
+  char *policyname;
+  /*
+   * The objects that the policy sees as `params`. It is evaluated once for each.
+   */
+  K8s__Io__Api__Admissionregistration__V1__ParamRef *paramref;
+  /*
+   * Narrows the requests that the policy matches. They are not narrowed when this is not set.
+   */
+  K8s__Io__Api__Admissionregistration__V1__MatchResources *matchresources;
+};
+#define K8S__IO__API__ADMISSIONREGISTRATION__V1__MUTATING_ADMISSION_POLICY_BINDING_SPEC__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__admissionregistration__v1__mutating_admission_policy_binding_spec__descriptor) \
+    , NULL, NULL, NULL }
+
+
+/*
+ * A list of MutatingAdmissionPolicy objects.
+ */
+struct  K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyList
+{
+  ProtobufCMessage base;
+  /*
+   * The version of the list, and where a further page of it begins.
+   */
+  K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__ListMeta *metadata;
+  /*
+   * The objects of the list.
+   */
+  size_t n_items;
+  K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicy **items;
+};
+#define K8S__IO__API__ADMISSIONREGISTRATION__V1__MUTATING_ADMISSION_POLICY_LIST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__admissionregistration__v1__mutating_admission_policy_list__descriptor) \
+    , NULL, 0,NULL }
+
+
+/*
+ * The settings of a MutatingAdmissionPolicy.
+ */
+struct  K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicySpec
+{
+  ProtobufCMessage base;
+  /*
+   * The kind of the objects that bindings pass as `params`.
+   */
+  K8s__Io__Api__Admissionregistration__V1__ParamKind *paramkind;
+  /*
+   * The resources and operations that the policy applies to. Deletions cannot be mutated.
+   */
+  K8s__Io__Api__Admissionregistration__V1__MatchResources *matchconstraints;
+  /*
+   * Named expressions, which mutations and later variables read as `variables.NAME`.
+   */
+  size_t n_variables;
+  K8s__Io__Api__Admissionregistration__V1__Variable **variables;
+  /*
+   * The changes, which are made in this order. There must be at least one.
+   */
+  size_t n_mutations;
+  K8s__Io__Api__Admissionregistration__V1__Mutation **mutations;
+  /*
+   * Whether an error in the policy refuses the request (Fail, the default) or is passed over (Ignore).
+   */
+  char *failurepolicy;
+  /*
+   * Up to 64 CEL conditions, all of which a request must meet.
+   */
+  size_t n_matchconditions;
+  K8s__Io__Api__Admissionregistration__V1__MatchCondition **matchconditions;
+  /*
+   * With IfNeeded, the policy runs once more if a later admission step has changed the object. With Never, it runs
+   * once.
+   */
+  char *reinvocationpolicy;
+};
+#define K8S__IO__API__ADMISSIONREGISTRATION__V1__MUTATING_ADMISSION_POLICY_SPEC__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__admissionregistration__v1__mutating_admission_policy_spec__descriptor) \
+    , NULL, NULL, 0,NULL, 0,NULL, NULL, 0,NULL, NULL }
 
 
 /*
@@ -249,6 +442,30 @@ struct  K8s__Io__Api__Admissionregistration__V1__MutatingWebhookConfigurationLis
 #define K8S__IO__API__ADMISSIONREGISTRATION__V1__MUTATING_WEBHOOK_CONFIGURATION_LIST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__admissionregistration__v1__mutating_webhook_configuration_list__descriptor) \
     , NULL, 0,NULL }
+
+
+/*
+ * One change that a policy makes.
+ */
+struct  K8s__Io__Api__Admissionregistration__V1__Mutation
+{
+  ProtobufCMessage base;
+  /*
+   * The form of the change, which says which of the other fields is set.
+   */
+  char *patchtype;
+  /*
+   * Fields to merge into the object.
+   */
+  K8s__Io__Api__Admissionregistration__V1__ApplyConfiguration *applyconfiguration;
+  /*
+   * A JSON patch for the object.
+   */
+  K8s__Io__Api__Admissionregistration__V1__JSONPatch *jsonpatch;
+};
+#define K8S__IO__API__ADMISSIONREGISTRATION__V1__MUTATION__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__admissionregistration__v1__mutation__descriptor) \
+    , NULL, NULL, NULL }
 
 
 /*
@@ -779,6 +996,25 @@ struct  K8s__Io__Api__Admissionregistration__V1__WebhookClientConfig
     , NULL, 0, {0,NULL}, NULL }
 
 
+/* K8s__Io__Api__Admissionregistration__V1__ApplyConfiguration methods */
+void   k8s__io__api__admissionregistration__v1__apply_configuration__init
+                     (K8s__Io__Api__Admissionregistration__V1__ApplyConfiguration         *message);
+size_t k8s__io__api__admissionregistration__v1__apply_configuration__get_packed_size
+                     (const K8s__Io__Api__Admissionregistration__V1__ApplyConfiguration   *message);
+size_t k8s__io__api__admissionregistration__v1__apply_configuration__pack
+                     (const K8s__Io__Api__Admissionregistration__V1__ApplyConfiguration   *message,
+                      uint8_t             *out);
+size_t k8s__io__api__admissionregistration__v1__apply_configuration__pack_to_buffer
+                     (const K8s__Io__Api__Admissionregistration__V1__ApplyConfiguration   *message,
+                      ProtobufCBuffer     *buffer);
+K8s__Io__Api__Admissionregistration__V1__ApplyConfiguration *
+       k8s__io__api__admissionregistration__v1__apply_configuration__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   k8s__io__api__admissionregistration__v1__apply_configuration__free_unpacked
+                     (K8s__Io__Api__Admissionregistration__V1__ApplyConfiguration *message,
+                      ProtobufCAllocator *allocator);
 /* K8s__Io__Api__Admissionregistration__V1__AuditAnnotation methods */
 void   k8s__io__api__admissionregistration__v1__audit_annotation__init
                      (K8s__Io__Api__Admissionregistration__V1__AuditAnnotation         *message);
@@ -817,6 +1053,25 @@ K8s__Io__Api__Admissionregistration__V1__ExpressionWarning *
 void   k8s__io__api__admissionregistration__v1__expression_warning__free_unpacked
                      (K8s__Io__Api__Admissionregistration__V1__ExpressionWarning *message,
                       ProtobufCAllocator *allocator);
+/* K8s__Io__Api__Admissionregistration__V1__JSONPatch methods */
+void   k8s__io__api__admissionregistration__v1__jsonpatch__init
+                     (K8s__Io__Api__Admissionregistration__V1__JSONPatch         *message);
+size_t k8s__io__api__admissionregistration__v1__jsonpatch__get_packed_size
+                     (const K8s__Io__Api__Admissionregistration__V1__JSONPatch   *message);
+size_t k8s__io__api__admissionregistration__v1__jsonpatch__pack
+                     (const K8s__Io__Api__Admissionregistration__V1__JSONPatch   *message,
+                      uint8_t             *out);
+size_t k8s__io__api__admissionregistration__v1__jsonpatch__pack_to_buffer
+                     (const K8s__Io__Api__Admissionregistration__V1__JSONPatch   *message,
+                      ProtobufCBuffer     *buffer);
+K8s__Io__Api__Admissionregistration__V1__JSONPatch *
+       k8s__io__api__admissionregistration__v1__jsonpatch__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   k8s__io__api__admissionregistration__v1__jsonpatch__free_unpacked
+                     (K8s__Io__Api__Admissionregistration__V1__JSONPatch *message,
+                      ProtobufCAllocator *allocator);
 /* K8s__Io__Api__Admissionregistration__V1__MatchCondition methods */
 void   k8s__io__api__admissionregistration__v1__match_condition__init
                      (K8s__Io__Api__Admissionregistration__V1__MatchCondition         *message);
@@ -854,6 +1109,120 @@ K8s__Io__Api__Admissionregistration__V1__MatchResources *
                       const uint8_t       *data);
 void   k8s__io__api__admissionregistration__v1__match_resources__free_unpacked
                      (K8s__Io__Api__Admissionregistration__V1__MatchResources *message,
+                      ProtobufCAllocator *allocator);
+/* K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicy methods */
+void   k8s__io__api__admissionregistration__v1__mutating_admission_policy__init
+                     (K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicy         *message);
+size_t k8s__io__api__admissionregistration__v1__mutating_admission_policy__get_packed_size
+                     (const K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicy   *message);
+size_t k8s__io__api__admissionregistration__v1__mutating_admission_policy__pack
+                     (const K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicy   *message,
+                      uint8_t             *out);
+size_t k8s__io__api__admissionregistration__v1__mutating_admission_policy__pack_to_buffer
+                     (const K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicy   *message,
+                      ProtobufCBuffer     *buffer);
+K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicy *
+       k8s__io__api__admissionregistration__v1__mutating_admission_policy__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   k8s__io__api__admissionregistration__v1__mutating_admission_policy__free_unpacked
+                     (K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicy *message,
+                      ProtobufCAllocator *allocator);
+/* K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyBinding methods */
+void   k8s__io__api__admissionregistration__v1__mutating_admission_policy_binding__init
+                     (K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyBinding         *message);
+size_t k8s__io__api__admissionregistration__v1__mutating_admission_policy_binding__get_packed_size
+                     (const K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyBinding   *message);
+size_t k8s__io__api__admissionregistration__v1__mutating_admission_policy_binding__pack
+                     (const K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyBinding   *message,
+                      uint8_t             *out);
+size_t k8s__io__api__admissionregistration__v1__mutating_admission_policy_binding__pack_to_buffer
+                     (const K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyBinding   *message,
+                      ProtobufCBuffer     *buffer);
+K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyBinding *
+       k8s__io__api__admissionregistration__v1__mutating_admission_policy_binding__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   k8s__io__api__admissionregistration__v1__mutating_admission_policy_binding__free_unpacked
+                     (K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyBinding *message,
+                      ProtobufCAllocator *allocator);
+/* K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyBindingList methods */
+void   k8s__io__api__admissionregistration__v1__mutating_admission_policy_binding_list__init
+                     (K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyBindingList         *message);
+size_t k8s__io__api__admissionregistration__v1__mutating_admission_policy_binding_list__get_packed_size
+                     (const K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyBindingList   *message);
+size_t k8s__io__api__admissionregistration__v1__mutating_admission_policy_binding_list__pack
+                     (const K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyBindingList   *message,
+                      uint8_t             *out);
+size_t k8s__io__api__admissionregistration__v1__mutating_admission_policy_binding_list__pack_to_buffer
+                     (const K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyBindingList   *message,
+                      ProtobufCBuffer     *buffer);
+K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyBindingList *
+       k8s__io__api__admissionregistration__v1__mutating_admission_policy_binding_list__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   k8s__io__api__admissionregistration__v1__mutating_admission_policy_binding_list__free_unpacked
+                     (K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyBindingList *message,
+                      ProtobufCAllocator *allocator);
+/* K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyBindingSpec methods */
+void   k8s__io__api__admissionregistration__v1__mutating_admission_policy_binding_spec__init
+                     (K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyBindingSpec         *message);
+size_t k8s__io__api__admissionregistration__v1__mutating_admission_policy_binding_spec__get_packed_size
+                     (const K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyBindingSpec   *message);
+size_t k8s__io__api__admissionregistration__v1__mutating_admission_policy_binding_spec__pack
+                     (const K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyBindingSpec   *message,
+                      uint8_t             *out);
+size_t k8s__io__api__admissionregistration__v1__mutating_admission_policy_binding_spec__pack_to_buffer
+                     (const K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyBindingSpec   *message,
+                      ProtobufCBuffer     *buffer);
+K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyBindingSpec *
+       k8s__io__api__admissionregistration__v1__mutating_admission_policy_binding_spec__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   k8s__io__api__admissionregistration__v1__mutating_admission_policy_binding_spec__free_unpacked
+                     (K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyBindingSpec *message,
+                      ProtobufCAllocator *allocator);
+/* K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyList methods */
+void   k8s__io__api__admissionregistration__v1__mutating_admission_policy_list__init
+                     (K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyList         *message);
+size_t k8s__io__api__admissionregistration__v1__mutating_admission_policy_list__get_packed_size
+                     (const K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyList   *message);
+size_t k8s__io__api__admissionregistration__v1__mutating_admission_policy_list__pack
+                     (const K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyList   *message,
+                      uint8_t             *out);
+size_t k8s__io__api__admissionregistration__v1__mutating_admission_policy_list__pack_to_buffer
+                     (const K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyList   *message,
+                      ProtobufCBuffer     *buffer);
+K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyList *
+       k8s__io__api__admissionregistration__v1__mutating_admission_policy_list__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   k8s__io__api__admissionregistration__v1__mutating_admission_policy_list__free_unpacked
+                     (K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyList *message,
+                      ProtobufCAllocator *allocator);
+/* K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicySpec methods */
+void   k8s__io__api__admissionregistration__v1__mutating_admission_policy_spec__init
+                     (K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicySpec         *message);
+size_t k8s__io__api__admissionregistration__v1__mutating_admission_policy_spec__get_packed_size
+                     (const K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicySpec   *message);
+size_t k8s__io__api__admissionregistration__v1__mutating_admission_policy_spec__pack
+                     (const K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicySpec   *message,
+                      uint8_t             *out);
+size_t k8s__io__api__admissionregistration__v1__mutating_admission_policy_spec__pack_to_buffer
+                     (const K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicySpec   *message,
+                      ProtobufCBuffer     *buffer);
+K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicySpec *
+       k8s__io__api__admissionregistration__v1__mutating_admission_policy_spec__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   k8s__io__api__admissionregistration__v1__mutating_admission_policy_spec__free_unpacked
+                     (K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicySpec *message,
                       ProtobufCAllocator *allocator);
 /* K8s__Io__Api__Admissionregistration__V1__MutatingWebhook methods */
 void   k8s__io__api__admissionregistration__v1__mutating_webhook__init
@@ -911,6 +1280,25 @@ K8s__Io__Api__Admissionregistration__V1__MutatingWebhookConfigurationList *
                       const uint8_t       *data);
 void   k8s__io__api__admissionregistration__v1__mutating_webhook_configuration_list__free_unpacked
                      (K8s__Io__Api__Admissionregistration__V1__MutatingWebhookConfigurationList *message,
+                      ProtobufCAllocator *allocator);
+/* K8s__Io__Api__Admissionregistration__V1__Mutation methods */
+void   k8s__io__api__admissionregistration__v1__mutation__init
+                     (K8s__Io__Api__Admissionregistration__V1__Mutation         *message);
+size_t k8s__io__api__admissionregistration__v1__mutation__get_packed_size
+                     (const K8s__Io__Api__Admissionregistration__V1__Mutation   *message);
+size_t k8s__io__api__admissionregistration__v1__mutation__pack
+                     (const K8s__Io__Api__Admissionregistration__V1__Mutation   *message,
+                      uint8_t             *out);
+size_t k8s__io__api__admissionregistration__v1__mutation__pack_to_buffer
+                     (const K8s__Io__Api__Admissionregistration__V1__Mutation   *message,
+                      ProtobufCBuffer     *buffer);
+K8s__Io__Api__Admissionregistration__V1__Mutation *
+       k8s__io__api__admissionregistration__v1__mutation__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   k8s__io__api__admissionregistration__v1__mutation__free_unpacked
+                     (K8s__Io__Api__Admissionregistration__V1__Mutation *message,
                       ProtobufCAllocator *allocator);
 /* K8s__Io__Api__Admissionregistration__V1__NamedRuleWithOperations methods */
 void   k8s__io__api__admissionregistration__v1__named_rule_with_operations__init
@@ -1294,17 +1682,41 @@ void   k8s__io__api__admissionregistration__v1__webhook_client_config__free_unpa
                       ProtobufCAllocator *allocator);
 /* --- per-message closures --- */
 
+typedef void (*K8s__Io__Api__Admissionregistration__V1__ApplyConfiguration_Closure)
+                 (const K8s__Io__Api__Admissionregistration__V1__ApplyConfiguration *message,
+                  void *closure_data);
 typedef void (*K8s__Io__Api__Admissionregistration__V1__AuditAnnotation_Closure)
                  (const K8s__Io__Api__Admissionregistration__V1__AuditAnnotation *message,
                   void *closure_data);
 typedef void (*K8s__Io__Api__Admissionregistration__V1__ExpressionWarning_Closure)
                  (const K8s__Io__Api__Admissionregistration__V1__ExpressionWarning *message,
                   void *closure_data);
+typedef void (*K8s__Io__Api__Admissionregistration__V1__JSONPatch_Closure)
+                 (const K8s__Io__Api__Admissionregistration__V1__JSONPatch *message,
+                  void *closure_data);
 typedef void (*K8s__Io__Api__Admissionregistration__V1__MatchCondition_Closure)
                  (const K8s__Io__Api__Admissionregistration__V1__MatchCondition *message,
                   void *closure_data);
 typedef void (*K8s__Io__Api__Admissionregistration__V1__MatchResources_Closure)
                  (const K8s__Io__Api__Admissionregistration__V1__MatchResources *message,
+                  void *closure_data);
+typedef void (*K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicy_Closure)
+                 (const K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicy *message,
+                  void *closure_data);
+typedef void (*K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyBinding_Closure)
+                 (const K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyBinding *message,
+                  void *closure_data);
+typedef void (*K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyBindingList_Closure)
+                 (const K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyBindingList *message,
+                  void *closure_data);
+typedef void (*K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyBindingSpec_Closure)
+                 (const K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyBindingSpec *message,
+                  void *closure_data);
+typedef void (*K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyList_Closure)
+                 (const K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicyList *message,
+                  void *closure_data);
+typedef void (*K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicySpec_Closure)
+                 (const K8s__Io__Api__Admissionregistration__V1__MutatingAdmissionPolicySpec *message,
                   void *closure_data);
 typedef void (*K8s__Io__Api__Admissionregistration__V1__MutatingWebhook_Closure)
                  (const K8s__Io__Api__Admissionregistration__V1__MutatingWebhook *message,
@@ -1314,6 +1726,9 @@ typedef void (*K8s__Io__Api__Admissionregistration__V1__MutatingWebhookConfigura
                   void *closure_data);
 typedef void (*K8s__Io__Api__Admissionregistration__V1__MutatingWebhookConfigurationList_Closure)
                  (const K8s__Io__Api__Admissionregistration__V1__MutatingWebhookConfigurationList *message,
+                  void *closure_data);
+typedef void (*K8s__Io__Api__Admissionregistration__V1__Mutation_Closure)
+                 (const K8s__Io__Api__Admissionregistration__V1__Mutation *message,
                   void *closure_data);
 typedef void (*K8s__Io__Api__Admissionregistration__V1__NamedRuleWithOperations_Closure)
                  (const K8s__Io__Api__Admissionregistration__V1__NamedRuleWithOperations *message,
@@ -1381,13 +1796,22 @@ typedef void (*K8s__Io__Api__Admissionregistration__V1__WebhookClientConfig_Clos
 
 /* --- descriptors --- */
 
+extern const ProtobufCMessageDescriptor k8s__io__api__admissionregistration__v1__apply_configuration__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__admissionregistration__v1__audit_annotation__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__admissionregistration__v1__expression_warning__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__admissionregistration__v1__jsonpatch__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__admissionregistration__v1__match_condition__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__admissionregistration__v1__match_resources__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__admissionregistration__v1__mutating_admission_policy__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__admissionregistration__v1__mutating_admission_policy_binding__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__admissionregistration__v1__mutating_admission_policy_binding_list__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__admissionregistration__v1__mutating_admission_policy_binding_spec__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__admissionregistration__v1__mutating_admission_policy_list__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__admissionregistration__v1__mutating_admission_policy_spec__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__admissionregistration__v1__mutating_webhook__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__admissionregistration__v1__mutating_webhook_configuration__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__admissionregistration__v1__mutating_webhook_configuration_list__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__admissionregistration__v1__mutation__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__admissionregistration__v1__named_rule_with_operations__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__admissionregistration__v1__param_kind__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__admissionregistration__v1__param_ref__descriptor;

@@ -1643,7 +1643,7 @@ const ProtobufCMessageDescriptor k8s__io__apiextensions_apiserver__pkg__apis__ap
   (ProtobufCMessageInit) k8s__io__apiextensions_apiserver__pkg__apis__apiextensions__v1__custom_resource_definition__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor k8s__io__apiextensions_apiserver__pkg__apis__apiextensions__v1__custom_resource_definition_condition__field_descriptors[5] =
+static const ProtobufCFieldDescriptor k8s__io__apiextensions_apiserver__pkg__apis__apiextensions__v1__custom_resource_definition_condition__field_descriptors[6] =
 {
   {
     "type",
@@ -1705,10 +1705,23 @@ static const ProtobufCFieldDescriptor k8s__io__apiextensions_apiserver__pkg__api
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "observedGeneration",
+    6,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_INT64,
+    offsetof(K8s__Io__ApiextensionsApiserver__Pkg__Apis__Apiextensions__V1__CustomResourceDefinitionCondition, has_observedgeneration),
+    offsetof(K8s__Io__ApiextensionsApiserver__Pkg__Apis__Apiextensions__V1__CustomResourceDefinitionCondition, observedgeneration),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned k8s__io__apiextensions_apiserver__pkg__apis__apiextensions__v1__custom_resource_definition_condition__field_indices_by_name[] = {
   2,   /* field[2] = lastTransitionTime */
   4,   /* field[4] = message */
+  5,   /* field[5] = observedGeneration */
   3,   /* field[3] = reason */
   1,   /* field[1] = status */
   0,   /* field[0] = type */
@@ -1716,7 +1729,7 @@ static const unsigned k8s__io__apiextensions_apiserver__pkg__apis__apiextensions
 static const ProtobufCIntRange k8s__io__apiextensions_apiserver__pkg__apis__apiextensions__v1__custom_resource_definition_condition__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 5 }
+  { 0, 6 }
 };
 const ProtobufCMessageDescriptor k8s__io__apiextensions_apiserver__pkg__apis__apiextensions__v1__custom_resource_definition_condition__descriptor =
 {
@@ -1726,7 +1739,7 @@ const ProtobufCMessageDescriptor k8s__io__apiextensions_apiserver__pkg__apis__ap
   "K8s__Io__ApiextensionsApiserver__Pkg__Apis__Apiextensions__V1__CustomResourceDefinitionCondition",
   "k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1",
   sizeof(K8s__Io__ApiextensionsApiserver__Pkg__Apis__Apiextensions__V1__CustomResourceDefinitionCondition),
-  5,
+  6,
   k8s__io__apiextensions_apiserver__pkg__apis__apiextensions__v1__custom_resource_definition_condition__field_descriptors,
   k8s__io__apiextensions_apiserver__pkg__apis__apiextensions__v1__custom_resource_definition_condition__field_indices_by_name,
   1,  k8s__io__apiextensions_apiserver__pkg__apis__apiextensions__v1__custom_resource_definition_condition__number_ranges,
@@ -1993,7 +2006,7 @@ const ProtobufCMessageDescriptor k8s__io__apiextensions_apiserver__pkg__apis__ap
   (ProtobufCMessageInit) k8s__io__apiextensions_apiserver__pkg__apis__apiextensions__v1__custom_resource_definition_spec__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor k8s__io__apiextensions_apiserver__pkg__apis__apiextensions__v1__custom_resource_definition_status__field_descriptors[3] =
+static const ProtobufCFieldDescriptor k8s__io__apiextensions_apiserver__pkg__apis__apiextensions__v1__custom_resource_definition_status__field_descriptors[4] =
 {
   {
     "conditions",
@@ -2031,16 +2044,29 @@ static const ProtobufCFieldDescriptor k8s__io__apiextensions_apiserver__pkg__api
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "observedGeneration",
+    4,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_INT64,
+    offsetof(K8s__Io__ApiextensionsApiserver__Pkg__Apis__Apiextensions__V1__CustomResourceDefinitionStatus, has_observedgeneration),
+    offsetof(K8s__Io__ApiextensionsApiserver__Pkg__Apis__Apiextensions__V1__CustomResourceDefinitionStatus, observedgeneration),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned k8s__io__apiextensions_apiserver__pkg__apis__apiextensions__v1__custom_resource_definition_status__field_indices_by_name[] = {
   1,   /* field[1] = acceptedNames */
   0,   /* field[0] = conditions */
+  3,   /* field[3] = observedGeneration */
   2,   /* field[2] = storedVersions */
 };
 static const ProtobufCIntRange k8s__io__apiextensions_apiserver__pkg__apis__apiextensions__v1__custom_resource_definition_status__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 3 }
+  { 0, 4 }
 };
 const ProtobufCMessageDescriptor k8s__io__apiextensions_apiserver__pkg__apis__apiextensions__v1__custom_resource_definition_status__descriptor =
 {
@@ -2050,7 +2076,7 @@ const ProtobufCMessageDescriptor k8s__io__apiextensions_apiserver__pkg__apis__ap
   "K8s__Io__ApiextensionsApiserver__Pkg__Apis__Apiextensions__V1__CustomResourceDefinitionStatus",
   "k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1",
   sizeof(K8s__Io__ApiextensionsApiserver__Pkg__Apis__Apiextensions__V1__CustomResourceDefinitionStatus),
-  3,
+  4,
   k8s__io__apiextensions_apiserver__pkg__apis__apiextensions__v1__custom_resource_definition_status__field_descriptors,
   k8s__io__apiextensions_apiserver__pkg__apis__apiextensions__v1__custom_resource_definition_status__field_indices_by_name,
   1,  k8s__io__apiextensions_apiserver__pkg__apis__apiextensions__v1__custom_resource_definition_status__number_ranges,

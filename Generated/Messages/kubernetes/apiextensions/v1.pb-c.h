@@ -200,10 +200,15 @@ struct  K8s__Io__ApiextensionsApiserver__Pkg__Apis__Apiextensions__V1__CustomRes
    * A sentence, for people, on why the condition has its status.
    */
   char *message;
+  /*
+   * The generation of the CRD that this condition describes.
+   */
+  protobuf_c_boolean has_observedgeneration;
+  int64_t observedgeneration;
 };
 #define K8S__IO__APIEXTENSIONS_APISERVER__PKG__APIS__APIEXTENSIONS__V1__CUSTOM_RESOURCE_DEFINITION_CONDITION__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__apiextensions_apiserver__pkg__apis__apiextensions__v1__custom_resource_definition_condition__descriptor) \
-    , NULL, NULL, NULL, NULL, NULL }
+    , NULL, NULL, NULL, NULL, NULL, 0, 0 }
 
 
 /*
@@ -323,10 +328,15 @@ struct  K8s__Io__ApiextensionsApiserver__Pkg__Apis__Apiextensions__V1__CustomRes
    */
   size_t n_storedversions;
   char **storedversions;
+  /*
+   * The generation of the CRD that this status describes.
+   */
+  protobuf_c_boolean has_observedgeneration;
+  int64_t observedgeneration;
 };
 #define K8S__IO__APIEXTENSIONS_APISERVER__PKG__APIS__APIEXTENSIONS__V1__CUSTOM_RESOURCE_DEFINITION_STATUS__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__apiextensions_apiserver__pkg__apis__apiextensions__v1__custom_resource_definition_status__descriptor) \
-    , 0,NULL, NULL, 0,NULL }
+    , 0,NULL, NULL, 0,NULL, 0, 0 }
 
 
 /*

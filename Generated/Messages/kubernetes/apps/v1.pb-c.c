@@ -2323,7 +2323,7 @@ const ProtobufCMessageDescriptor k8s__io__api__apps__v1__deployment_spec__descri
   (ProtobufCMessageInit) k8s__io__api__apps__v1__deployment_spec__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor k8s__io__api__apps__v1__deployment_status__field_descriptors[8] =
+static const ProtobufCFieldDescriptor k8s__io__api__apps__v1__deployment_status__field_descriptors[9] =
 {
   {
     "observedGeneration",
@@ -2421,6 +2421,18 @@ static const ProtobufCFieldDescriptor k8s__io__api__apps__v1__deployment_status_
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "terminatingReplicas",
+    9,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_INT32,
+    offsetof(K8s__Io__Api__Apps__V1__DeploymentStatus, has_terminatingreplicas),
+    offsetof(K8s__Io__Api__Apps__V1__DeploymentStatus, terminatingreplicas),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned k8s__io__api__apps__v1__deployment_status__field_indices_by_name[] = {
   3,   /* field[3] = availableReplicas */
@@ -2429,13 +2441,14 @@ static const unsigned k8s__io__api__apps__v1__deployment_status__field_indices_b
   0,   /* field[0] = observedGeneration */
   6,   /* field[6] = readyReplicas */
   1,   /* field[1] = replicas */
+  8,   /* field[8] = terminatingReplicas */
   4,   /* field[4] = unavailableReplicas */
   2,   /* field[2] = updatedReplicas */
 };
 static const ProtobufCIntRange k8s__io__api__apps__v1__deployment_status__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 8 }
+  { 0, 9 }
 };
 const ProtobufCMessageDescriptor k8s__io__api__apps__v1__deployment_status__descriptor =
 {
@@ -2445,7 +2458,7 @@ const ProtobufCMessageDescriptor k8s__io__api__apps__v1__deployment_status__desc
   "K8s__Io__Api__Apps__V1__DeploymentStatus",
   "k8s.io.api.apps.v1",
   sizeof(K8s__Io__Api__Apps__V1__DeploymentStatus),
-  8,
+  9,
   k8s__io__api__apps__v1__deployment_status__field_descriptors,
   k8s__io__api__apps__v1__deployment_status__field_indices_by_name,
   1,  k8s__io__api__apps__v1__deployment_status__number_ranges,
@@ -2785,7 +2798,7 @@ const ProtobufCMessageDescriptor k8s__io__api__apps__v1__replica_set_spec__descr
   (ProtobufCMessageInit) k8s__io__api__apps__v1__replica_set_spec__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor k8s__io__api__apps__v1__replica_set_status__field_descriptors[6] =
+static const ProtobufCFieldDescriptor k8s__io__api__apps__v1__replica_set_status__field_descriptors[7] =
 {
   {
     "replicas",
@@ -2859,6 +2872,18 @@ static const ProtobufCFieldDescriptor k8s__io__api__apps__v1__replica_set_status
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "terminatingReplicas",
+    7,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_INT32,
+    offsetof(K8s__Io__Api__Apps__V1__ReplicaSetStatus, has_terminatingreplicas),
+    offsetof(K8s__Io__Api__Apps__V1__ReplicaSetStatus, terminatingreplicas),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned k8s__io__api__apps__v1__replica_set_status__field_indices_by_name[] = {
   4,   /* field[4] = availableReplicas */
@@ -2867,11 +2892,12 @@ static const unsigned k8s__io__api__apps__v1__replica_set_status__field_indices_
   2,   /* field[2] = observedGeneration */
   3,   /* field[3] = readyReplicas */
   0,   /* field[0] = replicas */
+  6,   /* field[6] = terminatingReplicas */
 };
 static const ProtobufCIntRange k8s__io__api__apps__v1__replica_set_status__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 6 }
+  { 0, 7 }
 };
 const ProtobufCMessageDescriptor k8s__io__api__apps__v1__replica_set_status__descriptor =
 {
@@ -2881,7 +2907,7 @@ const ProtobufCMessageDescriptor k8s__io__api__apps__v1__replica_set_status__des
   "K8s__Io__Api__Apps__V1__ReplicaSetStatus",
   "k8s.io.api.apps.v1",
   sizeof(K8s__Io__Api__Apps__V1__ReplicaSetStatus),
-  6,
+  7,
   k8s__io__api__apps__v1__replica_set_status__field_descriptors,
   k8s__io__api__apps__v1__replica_set_status__field_indices_by_name,
   1,  k8s__io__api__apps__v1__replica_set_status__number_ranges,

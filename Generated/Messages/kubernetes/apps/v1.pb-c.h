@@ -480,10 +480,15 @@ struct  K8s__Io__Api__Apps__V1__DeploymentStatus
    */
   protobuf_c_boolean has_collisioncount;
   int32_t collisioncount;
+  /*
+   * The number of pods that are being deleted and have not yet stopped.
+   */
+  protobuf_c_boolean has_terminatingreplicas;
+  int32_t terminatingreplicas;
 };
 #define K8S__IO__API__APPS__V1__DEPLOYMENT_STATUS__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__apps__v1__deployment_status__descriptor) \
-    , 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0,NULL, 0, 0, 0, 0 }
+    , 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0,NULL, 0, 0, 0, 0, 0, 0 }
 
 
 /*
@@ -650,10 +655,15 @@ struct  K8s__Io__Api__Apps__V1__ReplicaSetStatus
    */
   size_t n_conditions;
   K8s__Io__Api__Apps__V1__ReplicaSetCondition **conditions;
+  /*
+   * The number of pods that are being deleted and have not yet stopped.
+   */
+  protobuf_c_boolean has_terminatingreplicas;
+  int32_t terminatingreplicas;
 };
 #define K8S__IO__API__APPS__V1__REPLICA_SET_STATUS__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__apps__v1__replica_set_status__descriptor) \
-    , 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0,NULL }
+    , 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0,NULL, 0, 0 }
 
 
 /*

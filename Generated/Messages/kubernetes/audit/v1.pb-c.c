@@ -7,6 +7,51 @@
 #endif
 
 #include "kubernetes/audit/v1.pb-c.h"
+void   k8s__io__apiserver__pkg__apis__audit__v1__authentication_metadata__init
+                     (K8s__Io__Apiserver__Pkg__Apis__Audit__V1__AuthenticationMetadata         *message)
+{
+  static const K8s__Io__Apiserver__Pkg__Apis__Audit__V1__AuthenticationMetadata init_value = K8S__IO__APISERVER__PKG__APIS__AUDIT__V1__AUTHENTICATION_METADATA__INIT;
+  *message = init_value;
+}
+size_t k8s__io__apiserver__pkg__apis__audit__v1__authentication_metadata__get_packed_size
+                     (const K8s__Io__Apiserver__Pkg__Apis__Audit__V1__AuthenticationMetadata *message)
+{
+  assert(message->base.descriptor == &k8s__io__apiserver__pkg__apis__audit__v1__authentication_metadata__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t k8s__io__apiserver__pkg__apis__audit__v1__authentication_metadata__pack
+                     (const K8s__Io__Apiserver__Pkg__Apis__Audit__V1__AuthenticationMetadata *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &k8s__io__apiserver__pkg__apis__audit__v1__authentication_metadata__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t k8s__io__apiserver__pkg__apis__audit__v1__authentication_metadata__pack_to_buffer
+                     (const K8s__Io__Apiserver__Pkg__Apis__Audit__V1__AuthenticationMetadata *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &k8s__io__apiserver__pkg__apis__audit__v1__authentication_metadata__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+K8s__Io__Apiserver__Pkg__Apis__Audit__V1__AuthenticationMetadata *
+       k8s__io__apiserver__pkg__apis__audit__v1__authentication_metadata__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (K8s__Io__Apiserver__Pkg__Apis__Audit__V1__AuthenticationMetadata *)
+     protobuf_c_message_unpack (&k8s__io__apiserver__pkg__apis__audit__v1__authentication_metadata__descriptor,
+                                allocator, len, data);
+}
+void   k8s__io__apiserver__pkg__apis__audit__v1__authentication_metadata__free_unpacked
+                     (K8s__Io__Apiserver__Pkg__Apis__Audit__V1__AuthenticationMetadata *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &k8s__io__apiserver__pkg__apis__audit__v1__authentication_metadata__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 void   k8s__io__apiserver__pkg__apis__audit__v1__event__annotations_entry__init
                      (K8s__Io__Apiserver__Pkg__Apis__Audit__V1__Event__AnnotationsEntry         *message)
 {
@@ -328,6 +373,44 @@ void   k8s__io__apiserver__pkg__apis__audit__v1__policy_rule__free_unpacked
   assert(message->base.descriptor == &k8s__io__apiserver__pkg__apis__audit__v1__policy_rule__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+static const ProtobufCFieldDescriptor k8s__io__apiserver__pkg__apis__audit__v1__authentication_metadata__field_descriptors[1] =
+{
+  {
+    "impersonationConstraint",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Apiserver__Pkg__Apis__Audit__V1__AuthenticationMetadata, impersonationconstraint),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned k8s__io__apiserver__pkg__apis__audit__v1__authentication_metadata__field_indices_by_name[] = {
+  0,   /* field[0] = impersonationConstraint */
+};
+static const ProtobufCIntRange k8s__io__apiserver__pkg__apis__audit__v1__authentication_metadata__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor k8s__io__apiserver__pkg__apis__audit__v1__authentication_metadata__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "k8s.io.apiserver.pkg.apis.audit.v1.AuthenticationMetadata",
+  "AuthenticationMetadata",
+  "K8s__Io__Apiserver__Pkg__Apis__Audit__V1__AuthenticationMetadata",
+  "k8s.io.apiserver.pkg.apis.audit.v1",
+  sizeof(K8s__Io__Apiserver__Pkg__Apis__Audit__V1__AuthenticationMetadata),
+  1,
+  k8s__io__apiserver__pkg__apis__audit__v1__authentication_metadata__field_descriptors,
+  k8s__io__apiserver__pkg__apis__audit__v1__authentication_metadata__field_indices_by_name,
+  1,  k8s__io__apiserver__pkg__apis__audit__v1__authentication_metadata__number_ranges,
+  (ProtobufCMessageInit) k8s__io__apiserver__pkg__apis__audit__v1__authentication_metadata__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
 static const ProtobufCFieldDescriptor k8s__io__apiserver__pkg__apis__audit__v1__event__annotations_entry__field_descriptors[2] =
 {
   {
@@ -379,7 +462,7 @@ const ProtobufCMessageDescriptor k8s__io__apiserver__pkg__apis__audit__v1__event
   (ProtobufCMessageInit) k8s__io__apiserver__pkg__apis__audit__v1__event__annotations_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor k8s__io__apiserver__pkg__apis__audit__v1__event__field_descriptors[16] =
+static const ProtobufCFieldDescriptor k8s__io__apiserver__pkg__apis__audit__v1__event__field_descriptors[17] =
 {
   {
     "level",
@@ -573,10 +656,23 @@ static const ProtobufCFieldDescriptor k8s__io__apiserver__pkg__apis__audit__v1__
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "authenticationMetadata",
+    17,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Apiserver__Pkg__Apis__Audit__V1__Event, authenticationmetadata),
+    &k8s__io__apiserver__pkg__apis__audit__v1__authentication_metadata__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned k8s__io__apiserver__pkg__apis__audit__v1__event__field_indices_by_name[] = {
   14,   /* field[14] = annotations */
   1,   /* field[1] = auditID */
+  16,   /* field[16] = authenticationMetadata */
   6,   /* field[6] = impersonatedUser */
   0,   /* field[0] = level */
   8,   /* field[8] = objectRef */
@@ -595,7 +691,7 @@ static const unsigned k8s__io__apiserver__pkg__apis__audit__v1__event__field_ind
 static const ProtobufCIntRange k8s__io__apiserver__pkg__apis__audit__v1__event__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 16 }
+  { 0, 17 }
 };
 const ProtobufCMessageDescriptor k8s__io__apiserver__pkg__apis__audit__v1__event__descriptor =
 {
@@ -605,7 +701,7 @@ const ProtobufCMessageDescriptor k8s__io__apiserver__pkg__apis__audit__v1__event
   "K8s__Io__Apiserver__Pkg__Apis__Audit__V1__Event",
   "k8s.io.apiserver.pkg.apis.audit.v1",
   sizeof(K8s__Io__Apiserver__Pkg__Apis__Audit__V1__Event),
-  16,
+  17,
   k8s__io__apiserver__pkg__apis__audit__v1__event__field_descriptors,
   k8s__io__apiserver__pkg__apis__audit__v1__event__field_indices_by_name,
   1,  k8s__io__apiserver__pkg__apis__audit__v1__event__number_ranges,

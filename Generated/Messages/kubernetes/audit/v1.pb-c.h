@@ -19,6 +19,7 @@ PROTOBUF_C__BEGIN_DECLS
 #include "kubernetes/runtime.pb-c.h"
 #include "martlet/options.pb-c.h"
 
+typedef struct K8s__Io__Apiserver__Pkg__Apis__Audit__V1__AuthenticationMetadata K8s__Io__Apiserver__Pkg__Apis__Audit__V1__AuthenticationMetadata;
 typedef struct K8s__Io__Apiserver__Pkg__Apis__Audit__V1__Event K8s__Io__Apiserver__Pkg__Apis__Audit__V1__Event;
 typedef struct K8s__Io__Apiserver__Pkg__Apis__Audit__V1__Event__AnnotationsEntry K8s__Io__Apiserver__Pkg__Apis__Audit__V1__Event__AnnotationsEntry;
 typedef struct K8s__Io__Apiserver__Pkg__Apis__Audit__V1__EventList K8s__Io__Apiserver__Pkg__Apis__Audit__V1__EventList;
@@ -33,6 +34,22 @@ typedef struct K8s__Io__Apiserver__Pkg__Apis__Audit__V1__PolicyRule K8s__Io__Api
 
 
 /* --- messages --- */
+
+/*
+ * Details of how a request got its identity.
+ */
+struct  K8s__Io__Apiserver__Pkg__Apis__Audit__V1__AuthenticationMetadata
+{
+  ProtobufCMessage base;
+  /*
+   * The verb that permitted a constrained impersonation.
+   */
+  char *impersonationconstraint;
+};
+#define K8S__IO__APISERVER__PKG__APIS__AUDIT__V1__AUTHENTICATION_METADATA__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__apiserver__pkg__apis__audit__v1__authentication_metadata__descriptor) \
+    , NULL }
+
 
 struct  K8s__Io__Apiserver__Pkg__Apis__Audit__V1__Event__AnnotationsEntry
 {
@@ -66,10 +83,14 @@ struct  K8s__Io__Apiserver__Pkg__Apis__Audit__V1__Event
   size_t n_annotations;
   K8s__Io__Apiserver__Pkg__Apis__Audit__V1__Event__AnnotationsEntry **annotations;
   char *useragent;
+  /*
+   * Details of how the request got its identity.
+   */
+  K8s__Io__Apiserver__Pkg__Apis__Audit__V1__AuthenticationMetadata *authenticationmetadata;
 };
 #define K8S__IO__APISERVER__PKG__APIS__AUDIT__V1__EVENT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__apiserver__pkg__apis__audit__v1__event__descriptor) \
-    , NULL, NULL, NULL, NULL, NULL, NULL, NULL, 0,NULL, NULL, NULL, NULL, NULL, NULL, NULL, 0,NULL, NULL }
+    , NULL, NULL, NULL, NULL, NULL, NULL, NULL, 0,NULL, NULL, NULL, NULL, NULL, NULL, NULL, 0,NULL, NULL, NULL }
 
 
 /*
@@ -190,6 +211,25 @@ struct  K8s__Io__Apiserver__Pkg__Apis__Audit__V1__PolicyRule
     , NULL, 0,NULL, 0,NULL, 0,NULL, 0,NULL, 0,NULL, 0,NULL, 0,NULL, 0, 0 }
 
 
+/* K8s__Io__Apiserver__Pkg__Apis__Audit__V1__AuthenticationMetadata methods */
+void   k8s__io__apiserver__pkg__apis__audit__v1__authentication_metadata__init
+                     (K8s__Io__Apiserver__Pkg__Apis__Audit__V1__AuthenticationMetadata         *message);
+size_t k8s__io__apiserver__pkg__apis__audit__v1__authentication_metadata__get_packed_size
+                     (const K8s__Io__Apiserver__Pkg__Apis__Audit__V1__AuthenticationMetadata   *message);
+size_t k8s__io__apiserver__pkg__apis__audit__v1__authentication_metadata__pack
+                     (const K8s__Io__Apiserver__Pkg__Apis__Audit__V1__AuthenticationMetadata   *message,
+                      uint8_t             *out);
+size_t k8s__io__apiserver__pkg__apis__audit__v1__authentication_metadata__pack_to_buffer
+                     (const K8s__Io__Apiserver__Pkg__Apis__Audit__V1__AuthenticationMetadata   *message,
+                      ProtobufCBuffer     *buffer);
+K8s__Io__Apiserver__Pkg__Apis__Audit__V1__AuthenticationMetadata *
+       k8s__io__apiserver__pkg__apis__audit__v1__authentication_metadata__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   k8s__io__apiserver__pkg__apis__audit__v1__authentication_metadata__free_unpacked
+                     (K8s__Io__Apiserver__Pkg__Apis__Audit__V1__AuthenticationMetadata *message,
+                      ProtobufCAllocator *allocator);
 /* K8s__Io__Apiserver__Pkg__Apis__Audit__V1__Event__AnnotationsEntry methods */
 void   k8s__io__apiserver__pkg__apis__audit__v1__event__annotations_entry__init
                      (K8s__Io__Apiserver__Pkg__Apis__Audit__V1__Event__AnnotationsEntry         *message);
@@ -328,6 +368,9 @@ void   k8s__io__apiserver__pkg__apis__audit__v1__policy_rule__free_unpacked
                       ProtobufCAllocator *allocator);
 /* --- per-message closures --- */
 
+typedef void (*K8s__Io__Apiserver__Pkg__Apis__Audit__V1__AuthenticationMetadata_Closure)
+                 (const K8s__Io__Apiserver__Pkg__Apis__Audit__V1__AuthenticationMetadata *message,
+                  void *closure_data);
 typedef void (*K8s__Io__Apiserver__Pkg__Apis__Audit__V1__Event__AnnotationsEntry_Closure)
                  (const K8s__Io__Apiserver__Pkg__Apis__Audit__V1__Event__AnnotationsEntry *message,
                   void *closure_data);
@@ -358,6 +401,7 @@ typedef void (*K8s__Io__Apiserver__Pkg__Apis__Audit__V1__PolicyRule_Closure)
 
 /* --- descriptors --- */
 
+extern const ProtobufCMessageDescriptor k8s__io__apiserver__pkg__apis__audit__v1__authentication_metadata__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__apiserver__pkg__apis__audit__v1__event__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__apiserver__pkg__apis__audit__v1__event__annotations_entry__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__apiserver__pkg__apis__audit__v1__event_list__descriptor;

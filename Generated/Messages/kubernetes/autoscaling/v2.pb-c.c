@@ -1445,7 +1445,7 @@ const ProtobufCMessageDescriptor k8s__io__api__autoscaling__v2__hpascaling_polic
   (ProtobufCMessageInit) k8s__io__api__autoscaling__v2__hpascaling_policy__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor k8s__io__api__autoscaling__v2__hpascaling_rules__field_descriptors[3] =
+static const ProtobufCFieldDescriptor k8s__io__api__autoscaling__v2__hpascaling_rules__field_descriptors[4] =
 {
   {
     "selectPolicy",
@@ -1483,16 +1483,29 @@ static const ProtobufCFieldDescriptor k8s__io__api__autoscaling__v2__hpascaling_
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "tolerance",
+    4,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Autoscaling__V2__HPAScalingRules, tolerance),
+    &k8s__io__apimachinery__pkg__api__resource__quantity__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned k8s__io__api__autoscaling__v2__hpascaling_rules__field_indices_by_name[] = {
   1,   /* field[1] = policies */
   0,   /* field[0] = selectPolicy */
   2,   /* field[2] = stabilizationWindowSeconds */
+  3,   /* field[3] = tolerance */
 };
 static const ProtobufCIntRange k8s__io__api__autoscaling__v2__hpascaling_rules__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 3 }
+  { 0, 4 }
 };
 const ProtobufCMessageDescriptor k8s__io__api__autoscaling__v2__hpascaling_rules__descriptor =
 {
@@ -1502,7 +1515,7 @@ const ProtobufCMessageDescriptor k8s__io__api__autoscaling__v2__hpascaling_rules
   "K8s__Io__Api__Autoscaling__V2__HPAScalingRules",
   "k8s.io.api.autoscaling.v2",
   sizeof(K8s__Io__Api__Autoscaling__V2__HPAScalingRules),
-  3,
+  4,
   k8s__io__api__autoscaling__v2__hpascaling_rules__field_descriptors,
   k8s__io__api__autoscaling__v2__hpascaling_rules__field_indices_by_name,
   1,  k8s__io__api__autoscaling__v2__hpascaling_rules__number_ranges,

@@ -208,10 +208,15 @@ struct  K8s__Io__Api__Autoscaling__V2__HPAScalingRules
    */
   protobuf_c_boolean has_stabilizationwindowseconds;
   int32_t stabilizationwindowseconds;
+  /*
+   * The fraction by which a metric may miss its target in this direction before the workload is scaled, such as 0.05.
+   * The cluster's default is 0.1.
+   */
+  K8s__Io__Apimachinery__Pkg__Api__Resource__Quantity *tolerance;
 };
 #define K8S__IO__API__AUTOSCALING__V2__HPASCALING_RULES__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__autoscaling__v2__hpascaling_rules__descriptor) \
-    , NULL, 0,NULL, 0, 0 }
+    , NULL, 0,NULL, 0, 0, NULL }
 
 
 /*

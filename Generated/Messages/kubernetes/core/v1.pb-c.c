@@ -1336,6 +1336,51 @@ void   k8s__io__api__core__v1__container__free_unpacked
   assert(message->base.descriptor == &k8s__io__api__core__v1__container__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+void   k8s__io__api__core__v1__container_extended_resource_request__init
+                     (K8s__Io__Api__Core__V1__ContainerExtendedResourceRequest         *message)
+{
+  static const K8s__Io__Api__Core__V1__ContainerExtendedResourceRequest init_value = K8S__IO__API__CORE__V1__CONTAINER_EXTENDED_RESOURCE_REQUEST__INIT;
+  *message = init_value;
+}
+size_t k8s__io__api__core__v1__container_extended_resource_request__get_packed_size
+                     (const K8s__Io__Api__Core__V1__ContainerExtendedResourceRequest *message)
+{
+  assert(message->base.descriptor == &k8s__io__api__core__v1__container_extended_resource_request__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t k8s__io__api__core__v1__container_extended_resource_request__pack
+                     (const K8s__Io__Api__Core__V1__ContainerExtendedResourceRequest *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &k8s__io__api__core__v1__container_extended_resource_request__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t k8s__io__api__core__v1__container_extended_resource_request__pack_to_buffer
+                     (const K8s__Io__Api__Core__V1__ContainerExtendedResourceRequest *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &k8s__io__api__core__v1__container_extended_resource_request__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+K8s__Io__Api__Core__V1__ContainerExtendedResourceRequest *
+       k8s__io__api__core__v1__container_extended_resource_request__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (K8s__Io__Api__Core__V1__ContainerExtendedResourceRequest *)
+     protobuf_c_message_unpack (&k8s__io__api__core__v1__container_extended_resource_request__descriptor,
+                                allocator, len, data);
+}
+void   k8s__io__api__core__v1__container_extended_resource_request__free_unpacked
+                     (K8s__Io__Api__Core__V1__ContainerExtendedResourceRequest *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &k8s__io__api__core__v1__container_extended_resource_request__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 void   k8s__io__api__core__v1__container_image__init
                      (K8s__Io__Api__Core__V1__ContainerImage         *message)
 {
@@ -1469,6 +1514,96 @@ void   k8s__io__api__core__v1__container_resize_policy__free_unpacked
   if(!message)
     return;
   assert(message->base.descriptor == &k8s__io__api__core__v1__container_resize_policy__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   k8s__io__api__core__v1__container_restart_rule__init
+                     (K8s__Io__Api__Core__V1__ContainerRestartRule         *message)
+{
+  static const K8s__Io__Api__Core__V1__ContainerRestartRule init_value = K8S__IO__API__CORE__V1__CONTAINER_RESTART_RULE__INIT;
+  *message = init_value;
+}
+size_t k8s__io__api__core__v1__container_restart_rule__get_packed_size
+                     (const K8s__Io__Api__Core__V1__ContainerRestartRule *message)
+{
+  assert(message->base.descriptor == &k8s__io__api__core__v1__container_restart_rule__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t k8s__io__api__core__v1__container_restart_rule__pack
+                     (const K8s__Io__Api__Core__V1__ContainerRestartRule *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &k8s__io__api__core__v1__container_restart_rule__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t k8s__io__api__core__v1__container_restart_rule__pack_to_buffer
+                     (const K8s__Io__Api__Core__V1__ContainerRestartRule *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &k8s__io__api__core__v1__container_restart_rule__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+K8s__Io__Api__Core__V1__ContainerRestartRule *
+       k8s__io__api__core__v1__container_restart_rule__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (K8s__Io__Api__Core__V1__ContainerRestartRule *)
+     protobuf_c_message_unpack (&k8s__io__api__core__v1__container_restart_rule__descriptor,
+                                allocator, len, data);
+}
+void   k8s__io__api__core__v1__container_restart_rule__free_unpacked
+                     (K8s__Io__Api__Core__V1__ContainerRestartRule *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &k8s__io__api__core__v1__container_restart_rule__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   k8s__io__api__core__v1__container_restart_rule_on_exit_codes__init
+                     (K8s__Io__Api__Core__V1__ContainerRestartRuleOnExitCodes         *message)
+{
+  static const K8s__Io__Api__Core__V1__ContainerRestartRuleOnExitCodes init_value = K8S__IO__API__CORE__V1__CONTAINER_RESTART_RULE_ON_EXIT_CODES__INIT;
+  *message = init_value;
+}
+size_t k8s__io__api__core__v1__container_restart_rule_on_exit_codes__get_packed_size
+                     (const K8s__Io__Api__Core__V1__ContainerRestartRuleOnExitCodes *message)
+{
+  assert(message->base.descriptor == &k8s__io__api__core__v1__container_restart_rule_on_exit_codes__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t k8s__io__api__core__v1__container_restart_rule_on_exit_codes__pack
+                     (const K8s__Io__Api__Core__V1__ContainerRestartRuleOnExitCodes *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &k8s__io__api__core__v1__container_restart_rule_on_exit_codes__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t k8s__io__api__core__v1__container_restart_rule_on_exit_codes__pack_to_buffer
+                     (const K8s__Io__Api__Core__V1__ContainerRestartRuleOnExitCodes *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &k8s__io__api__core__v1__container_restart_rule_on_exit_codes__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+K8s__Io__Api__Core__V1__ContainerRestartRuleOnExitCodes *
+       k8s__io__api__core__v1__container_restart_rule_on_exit_codes__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (K8s__Io__Api__Core__V1__ContainerRestartRuleOnExitCodes *)
+     protobuf_c_message_unpack (&k8s__io__api__core__v1__container_restart_rule_on_exit_codes__descriptor,
+                                allocator, len, data);
+}
+void   k8s__io__api__core__v1__container_restart_rule_on_exit_codes__free_unpacked
+                     (K8s__Io__Api__Core__V1__ContainerRestartRuleOnExitCodes *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &k8s__io__api__core__v1__container_restart_rule_on_exit_codes__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
 void   k8s__io__api__core__v1__container_state__init
@@ -2737,6 +2872,51 @@ void   k8s__io__api__core__v1__fcvolume_source__free_unpacked
   assert(message->base.descriptor == &k8s__io__api__core__v1__fcvolume_source__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+void   k8s__io__api__core__v1__file_key_selector__init
+                     (K8s__Io__Api__Core__V1__FileKeySelector         *message)
+{
+  static const K8s__Io__Api__Core__V1__FileKeySelector init_value = K8S__IO__API__CORE__V1__FILE_KEY_SELECTOR__INIT;
+  *message = init_value;
+}
+size_t k8s__io__api__core__v1__file_key_selector__get_packed_size
+                     (const K8s__Io__Api__Core__V1__FileKeySelector *message)
+{
+  assert(message->base.descriptor == &k8s__io__api__core__v1__file_key_selector__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t k8s__io__api__core__v1__file_key_selector__pack
+                     (const K8s__Io__Api__Core__V1__FileKeySelector *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &k8s__io__api__core__v1__file_key_selector__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t k8s__io__api__core__v1__file_key_selector__pack_to_buffer
+                     (const K8s__Io__Api__Core__V1__FileKeySelector *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &k8s__io__api__core__v1__file_key_selector__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+K8s__Io__Api__Core__V1__FileKeySelector *
+       k8s__io__api__core__v1__file_key_selector__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (K8s__Io__Api__Core__V1__FileKeySelector *)
+     protobuf_c_message_unpack (&k8s__io__api__core__v1__file_key_selector__descriptor,
+                                allocator, len, data);
+}
+void   k8s__io__api__core__v1__file_key_selector__free_unpacked
+                     (K8s__Io__Api__Core__V1__FileKeySelector *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &k8s__io__api__core__v1__file_key_selector__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 void   k8s__io__api__core__v1__flex_persistent_volume_source__options_entry__init
                      (K8s__Io__Api__Core__V1__FlexPersistentVolumeSource__OptionsEntry         *message)
 {
@@ -3467,6 +3647,51 @@ void   k8s__io__api__core__v1__image_volume_source__free_unpacked
   if(!message)
     return;
   assert(message->base.descriptor == &k8s__io__api__core__v1__image_volume_source__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   k8s__io__api__core__v1__image_volume_status__init
+                     (K8s__Io__Api__Core__V1__ImageVolumeStatus         *message)
+{
+  static const K8s__Io__Api__Core__V1__ImageVolumeStatus init_value = K8S__IO__API__CORE__V1__IMAGE_VOLUME_STATUS__INIT;
+  *message = init_value;
+}
+size_t k8s__io__api__core__v1__image_volume_status__get_packed_size
+                     (const K8s__Io__Api__Core__V1__ImageVolumeStatus *message)
+{
+  assert(message->base.descriptor == &k8s__io__api__core__v1__image_volume_status__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t k8s__io__api__core__v1__image_volume_status__pack
+                     (const K8s__Io__Api__Core__V1__ImageVolumeStatus *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &k8s__io__api__core__v1__image_volume_status__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t k8s__io__api__core__v1__image_volume_status__pack_to_buffer
+                     (const K8s__Io__Api__Core__V1__ImageVolumeStatus *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &k8s__io__api__core__v1__image_volume_status__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+K8s__Io__Api__Core__V1__ImageVolumeStatus *
+       k8s__io__api__core__v1__image_volume_status__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (K8s__Io__Api__Core__V1__ImageVolumeStatus *)
+     protobuf_c_message_unpack (&k8s__io__api__core__v1__image_volume_status__descriptor,
+                                allocator, len, data);
+}
+void   k8s__io__api__core__v1__image_volume_status__free_unpacked
+                     (K8s__Io__Api__Core__V1__ImageVolumeStatus *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &k8s__io__api__core__v1__image_volume_status__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
 void   k8s__io__api__core__v1__key_to_path__init
@@ -4534,6 +4759,57 @@ void   k8s__io__api__core__v1__node_affinity__free_unpacked
   assert(message->base.descriptor == &k8s__io__api__core__v1__node_affinity__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+void   k8s__io__api__core__v1__node_allocatable_resource_claim_status__resources_entry__init
+                     (K8s__Io__Api__Core__V1__NodeAllocatableResourceClaimStatus__ResourcesEntry         *message)
+{
+  static const K8s__Io__Api__Core__V1__NodeAllocatableResourceClaimStatus__ResourcesEntry init_value = K8S__IO__API__CORE__V1__NODE_ALLOCATABLE_RESOURCE_CLAIM_STATUS__RESOURCES_ENTRY__INIT;
+  *message = init_value;
+}
+void   k8s__io__api__core__v1__node_allocatable_resource_claim_status__init
+                     (K8s__Io__Api__Core__V1__NodeAllocatableResourceClaimStatus         *message)
+{
+  static const K8s__Io__Api__Core__V1__NodeAllocatableResourceClaimStatus init_value = K8S__IO__API__CORE__V1__NODE_ALLOCATABLE_RESOURCE_CLAIM_STATUS__INIT;
+  *message = init_value;
+}
+size_t k8s__io__api__core__v1__node_allocatable_resource_claim_status__get_packed_size
+                     (const K8s__Io__Api__Core__V1__NodeAllocatableResourceClaimStatus *message)
+{
+  assert(message->base.descriptor == &k8s__io__api__core__v1__node_allocatable_resource_claim_status__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t k8s__io__api__core__v1__node_allocatable_resource_claim_status__pack
+                     (const K8s__Io__Api__Core__V1__NodeAllocatableResourceClaimStatus *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &k8s__io__api__core__v1__node_allocatable_resource_claim_status__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t k8s__io__api__core__v1__node_allocatable_resource_claim_status__pack_to_buffer
+                     (const K8s__Io__Api__Core__V1__NodeAllocatableResourceClaimStatus *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &k8s__io__api__core__v1__node_allocatable_resource_claim_status__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+K8s__Io__Api__Core__V1__NodeAllocatableResourceClaimStatus *
+       k8s__io__api__core__v1__node_allocatable_resource_claim_status__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (K8s__Io__Api__Core__V1__NodeAllocatableResourceClaimStatus *)
+     protobuf_c_message_unpack (&k8s__io__api__core__v1__node_allocatable_resource_claim_status__descriptor,
+                                allocator, len, data);
+}
+void   k8s__io__api__core__v1__node_allocatable_resource_claim_status__free_unpacked
+                     (K8s__Io__Api__Core__V1__NodeAllocatableResourceClaimStatus *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &k8s__io__api__core__v1__node_allocatable_resource_claim_status__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 void   k8s__io__api__core__v1__node_condition__init
                      (K8s__Io__Api__Core__V1__NodeCondition         *message)
 {
@@ -5174,6 +5450,51 @@ void   k8s__io__api__core__v1__node_status__free_unpacked
   if(!message)
     return;
   assert(message->base.descriptor == &k8s__io__api__core__v1__node_status__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   k8s__io__api__core__v1__node_swap_status__init
+                     (K8s__Io__Api__Core__V1__NodeSwapStatus         *message)
+{
+  static const K8s__Io__Api__Core__V1__NodeSwapStatus init_value = K8S__IO__API__CORE__V1__NODE_SWAP_STATUS__INIT;
+  *message = init_value;
+}
+size_t k8s__io__api__core__v1__node_swap_status__get_packed_size
+                     (const K8s__Io__Api__Core__V1__NodeSwapStatus *message)
+{
+  assert(message->base.descriptor == &k8s__io__api__core__v1__node_swap_status__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t k8s__io__api__core__v1__node_swap_status__pack
+                     (const K8s__Io__Api__Core__V1__NodeSwapStatus *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &k8s__io__api__core__v1__node_swap_status__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t k8s__io__api__core__v1__node_swap_status__pack_to_buffer
+                     (const K8s__Io__Api__Core__V1__NodeSwapStatus *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &k8s__io__api__core__v1__node_swap_status__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+K8s__Io__Api__Core__V1__NodeSwapStatus *
+       k8s__io__api__core__v1__node_swap_status__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (K8s__Io__Api__Core__V1__NodeSwapStatus *)
+     protobuf_c_message_unpack (&k8s__io__api__core__v1__node_swap_status__descriptor,
+                                allocator, len, data);
+}
+void   k8s__io__api__core__v1__node_swap_status__free_unpacked
+                     (K8s__Io__Api__Core__V1__NodeSwapStatus *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &k8s__io__api__core__v1__node_swap_status__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
 void   k8s__io__api__core__v1__node_system_info__init
@@ -6145,6 +6466,57 @@ void   k8s__io__api__core__v1__pod_attach_options__free_unpacked
   assert(message->base.descriptor == &k8s__io__api__core__v1__pod_attach_options__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+void   k8s__io__api__core__v1__pod_certificate_projection__user_annotations_entry__init
+                     (K8s__Io__Api__Core__V1__PodCertificateProjection__UserAnnotationsEntry         *message)
+{
+  static const K8s__Io__Api__Core__V1__PodCertificateProjection__UserAnnotationsEntry init_value = K8S__IO__API__CORE__V1__POD_CERTIFICATE_PROJECTION__USER_ANNOTATIONS_ENTRY__INIT;
+  *message = init_value;
+}
+void   k8s__io__api__core__v1__pod_certificate_projection__init
+                     (K8s__Io__Api__Core__V1__PodCertificateProjection         *message)
+{
+  static const K8s__Io__Api__Core__V1__PodCertificateProjection init_value = K8S__IO__API__CORE__V1__POD_CERTIFICATE_PROJECTION__INIT;
+  *message = init_value;
+}
+size_t k8s__io__api__core__v1__pod_certificate_projection__get_packed_size
+                     (const K8s__Io__Api__Core__V1__PodCertificateProjection *message)
+{
+  assert(message->base.descriptor == &k8s__io__api__core__v1__pod_certificate_projection__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t k8s__io__api__core__v1__pod_certificate_projection__pack
+                     (const K8s__Io__Api__Core__V1__PodCertificateProjection *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &k8s__io__api__core__v1__pod_certificate_projection__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t k8s__io__api__core__v1__pod_certificate_projection__pack_to_buffer
+                     (const K8s__Io__Api__Core__V1__PodCertificateProjection *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &k8s__io__api__core__v1__pod_certificate_projection__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+K8s__Io__Api__Core__V1__PodCertificateProjection *
+       k8s__io__api__core__v1__pod_certificate_projection__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (K8s__Io__Api__Core__V1__PodCertificateProjection *)
+     protobuf_c_message_unpack (&k8s__io__api__core__v1__pod_certificate_projection__descriptor,
+                                allocator, len, data);
+}
+void   k8s__io__api__core__v1__pod_certificate_projection__free_unpacked
+                     (K8s__Io__Api__Core__V1__PodCertificateProjection *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &k8s__io__api__core__v1__pod_certificate_projection__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 void   k8s__io__api__core__v1__pod_condition__init
                      (K8s__Io__Api__Core__V1__PodCondition         *message)
 {
@@ -6323,6 +6695,51 @@ void   k8s__io__api__core__v1__pod_exec_options__free_unpacked
   if(!message)
     return;
   assert(message->base.descriptor == &k8s__io__api__core__v1__pod_exec_options__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   k8s__io__api__core__v1__pod_extended_resource_claim_status__init
+                     (K8s__Io__Api__Core__V1__PodExtendedResourceClaimStatus         *message)
+{
+  static const K8s__Io__Api__Core__V1__PodExtendedResourceClaimStatus init_value = K8S__IO__API__CORE__V1__POD_EXTENDED_RESOURCE_CLAIM_STATUS__INIT;
+  *message = init_value;
+}
+size_t k8s__io__api__core__v1__pod_extended_resource_claim_status__get_packed_size
+                     (const K8s__Io__Api__Core__V1__PodExtendedResourceClaimStatus *message)
+{
+  assert(message->base.descriptor == &k8s__io__api__core__v1__pod_extended_resource_claim_status__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t k8s__io__api__core__v1__pod_extended_resource_claim_status__pack
+                     (const K8s__Io__Api__Core__V1__PodExtendedResourceClaimStatus *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &k8s__io__api__core__v1__pod_extended_resource_claim_status__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t k8s__io__api__core__v1__pod_extended_resource_claim_status__pack_to_buffer
+                     (const K8s__Io__Api__Core__V1__PodExtendedResourceClaimStatus *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &k8s__io__api__core__v1__pod_extended_resource_claim_status__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+K8s__Io__Api__Core__V1__PodExtendedResourceClaimStatus *
+       k8s__io__api__core__v1__pod_extended_resource_claim_status__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (K8s__Io__Api__Core__V1__PodExtendedResourceClaimStatus *)
+     protobuf_c_message_unpack (&k8s__io__api__core__v1__pod_extended_resource_claim_status__descriptor,
+                                allocator, len, data);
+}
+void   k8s__io__api__core__v1__pod_extended_resource_claim_status__free_unpacked
+                     (K8s__Io__Api__Core__V1__PodExtendedResourceClaimStatus *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &k8s__io__api__core__v1__pod_extended_resource_claim_status__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
 void   k8s__io__api__core__v1__pod_ip__init
@@ -6775,6 +7192,51 @@ void   k8s__io__api__core__v1__pod_scheduling_gate__free_unpacked
   assert(message->base.descriptor == &k8s__io__api__core__v1__pod_scheduling_gate__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+void   k8s__io__api__core__v1__pod_scheduling_group__init
+                     (K8s__Io__Api__Core__V1__PodSchedulingGroup         *message)
+{
+  static const K8s__Io__Api__Core__V1__PodSchedulingGroup init_value = K8S__IO__API__CORE__V1__POD_SCHEDULING_GROUP__INIT;
+  *message = init_value;
+}
+size_t k8s__io__api__core__v1__pod_scheduling_group__get_packed_size
+                     (const K8s__Io__Api__Core__V1__PodSchedulingGroup *message)
+{
+  assert(message->base.descriptor == &k8s__io__api__core__v1__pod_scheduling_group__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t k8s__io__api__core__v1__pod_scheduling_group__pack
+                     (const K8s__Io__Api__Core__V1__PodSchedulingGroup *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &k8s__io__api__core__v1__pod_scheduling_group__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t k8s__io__api__core__v1__pod_scheduling_group__pack_to_buffer
+                     (const K8s__Io__Api__Core__V1__PodSchedulingGroup *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &k8s__io__api__core__v1__pod_scheduling_group__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+K8s__Io__Api__Core__V1__PodSchedulingGroup *
+       k8s__io__api__core__v1__pod_scheduling_group__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (K8s__Io__Api__Core__V1__PodSchedulingGroup *)
+     protobuf_c_message_unpack (&k8s__io__api__core__v1__pod_scheduling_group__descriptor,
+                                allocator, len, data);
+}
+void   k8s__io__api__core__v1__pod_scheduling_group__free_unpacked
+                     (K8s__Io__Api__Core__V1__PodSchedulingGroup *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &k8s__io__api__core__v1__pod_scheduling_group__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 void   k8s__io__api__core__v1__pod_security_context__init
                      (K8s__Io__Api__Core__V1__PodSecurityContext         *message)
 {
@@ -6921,6 +7383,12 @@ void   k8s__io__api__core__v1__pod_spec__free_unpacked
     return;
   assert(message->base.descriptor == &k8s__io__api__core__v1__pod_spec__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   k8s__io__api__core__v1__pod_status__allocated_resources_entry__init
+                     (K8s__Io__Api__Core__V1__PodStatus__AllocatedResourcesEntry         *message)
+{
+  static const K8s__Io__Api__Core__V1__PodStatus__AllocatedResourcesEntry init_value = K8S__IO__API__CORE__V1__POD_STATUS__ALLOCATED_RESOURCES_ENTRY__INIT;
+  *message = init_value;
 }
 void   k8s__io__api__core__v1__pod_status__init
                      (K8s__Io__Api__Core__V1__PodStatus         *message)
@@ -10408,6 +10876,51 @@ void   k8s__io__api__core__v1__volume_source__free_unpacked
   assert(message->base.descriptor == &k8s__io__api__core__v1__volume_source__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+void   k8s__io__api__core__v1__volume_status__init
+                     (K8s__Io__Api__Core__V1__VolumeStatus         *message)
+{
+  static const K8s__Io__Api__Core__V1__VolumeStatus init_value = K8S__IO__API__CORE__V1__VOLUME_STATUS__INIT;
+  *message = init_value;
+}
+size_t k8s__io__api__core__v1__volume_status__get_packed_size
+                     (const K8s__Io__Api__Core__V1__VolumeStatus *message)
+{
+  assert(message->base.descriptor == &k8s__io__api__core__v1__volume_status__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t k8s__io__api__core__v1__volume_status__pack
+                     (const K8s__Io__Api__Core__V1__VolumeStatus *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &k8s__io__api__core__v1__volume_status__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t k8s__io__api__core__v1__volume_status__pack_to_buffer
+                     (const K8s__Io__Api__Core__V1__VolumeStatus *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &k8s__io__api__core__v1__volume_status__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+K8s__Io__Api__Core__V1__VolumeStatus *
+       k8s__io__api__core__v1__volume_status__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (K8s__Io__Api__Core__V1__VolumeStatus *)
+     protobuf_c_message_unpack (&k8s__io__api__core__v1__volume_status__descriptor,
+                                allocator, len, data);
+}
+void   k8s__io__api__core__v1__volume_status__free_unpacked
+                     (K8s__Io__Api__Core__V1__VolumeStatus *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &k8s__io__api__core__v1__volume_status__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 void   k8s__io__api__core__v1__vsphere_virtual_disk_volume_source__init
                      (K8s__Io__Api__Core__V1__VsphereVirtualDiskVolumeSource         *message)
 {
@@ -12761,7 +13274,7 @@ const ProtobufCMessageDescriptor k8s__io__api__core__v1__config_map_volume_sourc
   (ProtobufCMessageInit) k8s__io__api__core__v1__config_map_volume_source__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor k8s__io__api__core__v1__container__field_descriptors[24] =
+static const ProtobufCFieldDescriptor k8s__io__api__core__v1__container__field_descriptors[25] =
 {
   {
     "name",
@@ -13051,6 +13564,18 @@ static const ProtobufCFieldDescriptor k8s__io__api__core__v1__container__field_d
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "restartPolicyRules",
+    25,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(K8s__Io__Api__Core__V1__Container, n_restartpolicyrules),
+    offsetof(K8s__Io__Api__Core__V1__Container, restartpolicyrules),
+    &k8s__io__api__core__v1__container_restart_rule__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned k8s__io__api__core__v1__container__field_indices_by_name[] = {
   3,   /* field[3] = args */
@@ -13067,6 +13592,7 @@ static const unsigned k8s__io__api__core__v1__container__field_indices_by_name[]
   22,   /* field[22] = resizePolicy */
   7,   /* field[7] = resources */
   23,   /* field[23] = restartPolicy */
+  24,   /* field[24] = restartPolicyRules */
   14,   /* field[14] = securityContext */
   21,   /* field[21] = startupProbe */
   15,   /* field[15] = stdin */
@@ -13081,7 +13607,7 @@ static const unsigned k8s__io__api__core__v1__container__field_indices_by_name[]
 static const ProtobufCIntRange k8s__io__api__core__v1__container__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 24 }
+  { 0, 25 }
 };
 const ProtobufCMessageDescriptor k8s__io__api__core__v1__container__descriptor =
 {
@@ -13091,11 +13617,75 @@ const ProtobufCMessageDescriptor k8s__io__api__core__v1__container__descriptor =
   "K8s__Io__Api__Core__V1__Container",
   "k8s.io.api.core.v1",
   sizeof(K8s__Io__Api__Core__V1__Container),
-  24,
+  25,
   k8s__io__api__core__v1__container__field_descriptors,
   k8s__io__api__core__v1__container__field_indices_by_name,
   1,  k8s__io__api__core__v1__container__number_ranges,
   (ProtobufCMessageInit) k8s__io__api__core__v1__container__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor k8s__io__api__core__v1__container_extended_resource_request__field_descriptors[3] =
+{
+  {
+    "containerName",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Core__V1__ContainerExtendedResourceRequest, containername),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "resourceName",
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Core__V1__ContainerExtendedResourceRequest, resourcename),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "requestName",
+    3,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Core__V1__ContainerExtendedResourceRequest, requestname),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned k8s__io__api__core__v1__container_extended_resource_request__field_indices_by_name[] = {
+  0,   /* field[0] = containerName */
+  2,   /* field[2] = requestName */
+  1,   /* field[1] = resourceName */
+};
+static const ProtobufCIntRange k8s__io__api__core__v1__container_extended_resource_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor k8s__io__api__core__v1__container_extended_resource_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "k8s.io.api.core.v1.ContainerExtendedResourceRequest",
+  "ContainerExtendedResourceRequest",
+  "K8s__Io__Api__Core__V1__ContainerExtendedResourceRequest",
+  "k8s.io.api.core.v1",
+  sizeof(K8s__Io__Api__Core__V1__ContainerExtendedResourceRequest),
+  3,
+  k8s__io__api__core__v1__container_extended_resource_request__field_descriptors,
+  k8s__io__api__core__v1__container_extended_resource_request__field_indices_by_name,
+  1,  k8s__io__api__core__v1__container_extended_resource_request__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__core__v1__container_extended_resource_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor k8s__io__api__core__v1__container_image__field_descriptors[2] =
@@ -13288,6 +13878,108 @@ const ProtobufCMessageDescriptor k8s__io__api__core__v1__container_resize_policy
   k8s__io__api__core__v1__container_resize_policy__field_indices_by_name,
   1,  k8s__io__api__core__v1__container_resize_policy__number_ranges,
   (ProtobufCMessageInit) k8s__io__api__core__v1__container_resize_policy__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor k8s__io__api__core__v1__container_restart_rule__field_descriptors[2] =
+{
+  {
+    "action",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Core__V1__ContainerRestartRule, action),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "exitCodes",
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Core__V1__ContainerRestartRule, exitcodes),
+    &k8s__io__api__core__v1__container_restart_rule_on_exit_codes__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned k8s__io__api__core__v1__container_restart_rule__field_indices_by_name[] = {
+  0,   /* field[0] = action */
+  1,   /* field[1] = exitCodes */
+};
+static const ProtobufCIntRange k8s__io__api__core__v1__container_restart_rule__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor k8s__io__api__core__v1__container_restart_rule__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "k8s.io.api.core.v1.ContainerRestartRule",
+  "ContainerRestartRule",
+  "K8s__Io__Api__Core__V1__ContainerRestartRule",
+  "k8s.io.api.core.v1",
+  sizeof(K8s__Io__Api__Core__V1__ContainerRestartRule),
+  2,
+  k8s__io__api__core__v1__container_restart_rule__field_descriptors,
+  k8s__io__api__core__v1__container_restart_rule__field_indices_by_name,
+  1,  k8s__io__api__core__v1__container_restart_rule__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__core__v1__container_restart_rule__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor k8s__io__api__core__v1__container_restart_rule_on_exit_codes__field_descriptors[2] =
+{
+  {
+    "operator",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Core__V1__ContainerRestartRuleOnExitCodes, operator_),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "values",
+    2,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_INT32,
+    offsetof(K8s__Io__Api__Core__V1__ContainerRestartRuleOnExitCodes, n_values),
+    offsetof(K8s__Io__Api__Core__V1__ContainerRestartRuleOnExitCodes, values),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned k8s__io__api__core__v1__container_restart_rule_on_exit_codes__field_indices_by_name[] = {
+  0,   /* field[0] = operator */
+  1,   /* field[1] = values */
+};
+static const ProtobufCIntRange k8s__io__api__core__v1__container_restart_rule_on_exit_codes__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor k8s__io__api__core__v1__container_restart_rule_on_exit_codes__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "k8s.io.api.core.v1.ContainerRestartRuleOnExitCodes",
+  "ContainerRestartRuleOnExitCodes",
+  "K8s__Io__Api__Core__V1__ContainerRestartRuleOnExitCodes",
+  "k8s.io.api.core.v1",
+  sizeof(K8s__Io__Api__Core__V1__ContainerRestartRuleOnExitCodes),
+  2,
+  k8s__io__api__core__v1__container_restart_rule_on_exit_codes__field_descriptors,
+  k8s__io__api__core__v1__container_restart_rule_on_exit_codes__field_indices_by_name,
+  1,  k8s__io__api__core__v1__container_restart_rule_on_exit_codes__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__core__v1__container_restart_rule_on_exit_codes__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor k8s__io__api__core__v1__container_state__field_descriptors[3] =
@@ -13610,7 +14302,7 @@ const ProtobufCMessageDescriptor k8s__io__api__core__v1__container_status__alloc
   (ProtobufCMessageInit) k8s__io__api__core__v1__container_status__allocated_resources_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor k8s__io__api__core__v1__container_status__field_descriptors[14] =
+static const ProtobufCFieldDescriptor k8s__io__api__core__v1__container_status__field_descriptors[15] =
 {
   {
     "name",
@@ -13780,6 +14472,18 @@ static const ProtobufCFieldDescriptor k8s__io__api__core__v1__container_status__
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "stopSignal",
+    15,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Core__V1__ContainerStatus, stopsignal),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned k8s__io__api__core__v1__container_status__field_indices_by_name[] = {
   9,   /* field[9] = allocatedResources */
@@ -13794,13 +14498,14 @@ static const unsigned k8s__io__api__core__v1__container_status__field_indices_by
   4,   /* field[4] = restartCount */
   8,   /* field[8] = started */
   1,   /* field[1] = state */
+  14,   /* field[14] = stopSignal */
   12,   /* field[12] = user */
   11,   /* field[11] = volumeMounts */
 };
 static const ProtobufCIntRange k8s__io__api__core__v1__container_status__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 14 }
+  { 0, 15 }
 };
 const ProtobufCMessageDescriptor k8s__io__api__core__v1__container_status__descriptor =
 {
@@ -13810,7 +14515,7 @@ const ProtobufCMessageDescriptor k8s__io__api__core__v1__container_status__descr
   "K8s__Io__Api__Core__V1__ContainerStatus",
   "k8s.io.api.core.v1",
   sizeof(K8s__Io__Api__Core__V1__ContainerStatus),
-  14,
+  15,
   k8s__io__api__core__v1__container_status__field_descriptors,
   k8s__io__api__core__v1__container_status__field_indices_by_name,
   1,  k8s__io__api__core__v1__container_status__number_ranges,
@@ -14558,7 +15263,7 @@ const ProtobufCMessageDescriptor k8s__io__api__core__v1__env_var__descriptor =
   (ProtobufCMessageInit) k8s__io__api__core__v1__env_var__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor k8s__io__api__core__v1__env_var_source__field_descriptors[4] =
+static const ProtobufCFieldDescriptor k8s__io__api__core__v1__env_var_source__field_descriptors[5] =
 {
   {
     "fieldRef",
@@ -14608,17 +15313,30 @@ static const ProtobufCFieldDescriptor k8s__io__api__core__v1__env_var_source__fi
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "fileKeyRef",
+    5,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Core__V1__EnvVarSource, filekeyref),
+    &k8s__io__api__core__v1__file_key_selector__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned k8s__io__api__core__v1__env_var_source__field_indices_by_name[] = {
   2,   /* field[2] = configMapKeyRef */
   0,   /* field[0] = fieldRef */
+  4,   /* field[4] = fileKeyRef */
   1,   /* field[1] = resourceFieldRef */
   3,   /* field[3] = secretKeyRef */
 };
 static const ProtobufCIntRange k8s__io__api__core__v1__env_var_source__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 4 }
+  { 0, 5 }
 };
 const ProtobufCMessageDescriptor k8s__io__api__core__v1__env_var_source__descriptor =
 {
@@ -14628,7 +15346,7 @@ const ProtobufCMessageDescriptor k8s__io__api__core__v1__env_var_source__descrip
   "K8s__Io__Api__Core__V1__EnvVarSource",
   "k8s.io.api.core.v1",
   sizeof(K8s__Io__Api__Core__V1__EnvVarSource),
-  4,
+  5,
   k8s__io__api__core__v1__env_var_source__field_descriptors,
   k8s__io__api__core__v1__env_var_source__field_indices_by_name,
   1,  k8s__io__api__core__v1__env_var_source__number_ranges,
@@ -14686,7 +15404,7 @@ const ProtobufCMessageDescriptor k8s__io__api__core__v1__ephemeral_container__de
   (ProtobufCMessageInit) k8s__io__api__core__v1__ephemeral_container__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor k8s__io__api__core__v1__ephemeral_container_common__field_descriptors[24] =
+static const ProtobufCFieldDescriptor k8s__io__api__core__v1__ephemeral_container_common__field_descriptors[25] =
 {
   {
     "name",
@@ -14976,6 +15694,18 @@ static const ProtobufCFieldDescriptor k8s__io__api__core__v1__ephemeral_containe
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "restartPolicyRules",
+    25,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(K8s__Io__Api__Core__V1__EphemeralContainerCommon, n_restartpolicyrules),
+    offsetof(K8s__Io__Api__Core__V1__EphemeralContainerCommon, restartpolicyrules),
+    &k8s__io__api__core__v1__container_restart_rule__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned k8s__io__api__core__v1__ephemeral_container_common__field_indices_by_name[] = {
   3,   /* field[3] = args */
@@ -14992,6 +15722,7 @@ static const unsigned k8s__io__api__core__v1__ephemeral_container_common__field_
   22,   /* field[22] = resizePolicy */
   7,   /* field[7] = resources */
   23,   /* field[23] = restartPolicy */
+  24,   /* field[24] = restartPolicyRules */
   14,   /* field[14] = securityContext */
   21,   /* field[21] = startupProbe */
   15,   /* field[15] = stdin */
@@ -15006,7 +15737,7 @@ static const unsigned k8s__io__api__core__v1__ephemeral_container_common__field_
 static const ProtobufCIntRange k8s__io__api__core__v1__ephemeral_container_common__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 24 }
+  { 0, 25 }
 };
 const ProtobufCMessageDescriptor k8s__io__api__core__v1__ephemeral_container_common__descriptor =
 {
@@ -15016,7 +15747,7 @@ const ProtobufCMessageDescriptor k8s__io__api__core__v1__ephemeral_container_com
   "K8s__Io__Api__Core__V1__EphemeralContainerCommon",
   "k8s.io.api.core.v1",
   sizeof(K8s__Io__Api__Core__V1__EphemeralContainerCommon),
-  24,
+  25,
   k8s__io__api__core__v1__ephemeral_container_common__field_descriptors,
   k8s__io__api__core__v1__ephemeral_container_common__field_indices_by_name,
   1,  k8s__io__api__core__v1__ephemeral_container_common__number_ranges,
@@ -15560,6 +16291,83 @@ const ProtobufCMessageDescriptor k8s__io__api__core__v1__fcvolume_source__descri
   k8s__io__api__core__v1__fcvolume_source__field_indices_by_name,
   1,  k8s__io__api__core__v1__fcvolume_source__number_ranges,
   (ProtobufCMessageInit) k8s__io__api__core__v1__fcvolume_source__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor k8s__io__api__core__v1__file_key_selector__field_descriptors[4] =
+{
+  {
+    "volumeName",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Core__V1__FileKeySelector, volumename),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "path",
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Core__V1__FileKeySelector, path),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "key",
+    3,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Core__V1__FileKeySelector, key),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "optional",
+    4,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(K8s__Io__Api__Core__V1__FileKeySelector, has_optional),
+    offsetof(K8s__Io__Api__Core__V1__FileKeySelector, optional),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned k8s__io__api__core__v1__file_key_selector__field_indices_by_name[] = {
+  2,   /* field[2] = key */
+  3,   /* field[3] = optional */
+  1,   /* field[1] = path */
+  0,   /* field[0] = volumeName */
+};
+static const ProtobufCIntRange k8s__io__api__core__v1__file_key_selector__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 4 }
+};
+const ProtobufCMessageDescriptor k8s__io__api__core__v1__file_key_selector__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "k8s.io.api.core.v1.FileKeySelector",
+  "FileKeySelector",
+  "K8s__Io__Api__Core__V1__FileKeySelector",
+  "k8s.io.api.core.v1",
+  sizeof(K8s__Io__Api__Core__V1__FileKeySelector),
+  4,
+  k8s__io__api__core__v1__file_key_selector__field_descriptors,
+  k8s__io__api__core__v1__file_key_selector__field_indices_by_name,
+  1,  k8s__io__api__core__v1__file_key_selector__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__core__v1__file_key_selector__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor k8s__io__api__core__v1__flex_persistent_volume_source__options_entry__field_descriptors[2] =
@@ -16898,6 +17706,44 @@ const ProtobufCMessageDescriptor k8s__io__api__core__v1__image_volume_source__de
   (ProtobufCMessageInit) k8s__io__api__core__v1__image_volume_source__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
+static const ProtobufCFieldDescriptor k8s__io__api__core__v1__image_volume_status__field_descriptors[1] =
+{
+  {
+    "imageRef",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Core__V1__ImageVolumeStatus, imageref),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned k8s__io__api__core__v1__image_volume_status__field_indices_by_name[] = {
+  0,   /* field[0] = imageRef */
+};
+static const ProtobufCIntRange k8s__io__api__core__v1__image_volume_status__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor k8s__io__api__core__v1__image_volume_status__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "k8s.io.api.core.v1.ImageVolumeStatus",
+  "ImageVolumeStatus",
+  "K8s__Io__Api__Core__V1__ImageVolumeStatus",
+  "k8s.io.api.core.v1",
+  sizeof(K8s__Io__Api__Core__V1__ImageVolumeStatus),
+  1,
+  k8s__io__api__core__v1__image_volume_status__field_descriptors,
+  k8s__io__api__core__v1__image_volume_status__field_indices_by_name,
+  1,  k8s__io__api__core__v1__image_volume_status__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__core__v1__image_volume_status__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
 static const ProtobufCFieldDescriptor k8s__io__api__core__v1__key_to_path__field_descriptors[3] =
 {
   {
@@ -16962,7 +17808,7 @@ const ProtobufCMessageDescriptor k8s__io__api__core__v1__key_to_path__descriptor
   (ProtobufCMessageInit) k8s__io__api__core__v1__key_to_path__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor k8s__io__api__core__v1__lifecycle__field_descriptors[2] =
+static const ProtobufCFieldDescriptor k8s__io__api__core__v1__lifecycle__field_descriptors[3] =
 {
   {
     "postStart",
@@ -16988,15 +17834,28 @@ static const ProtobufCFieldDescriptor k8s__io__api__core__v1__lifecycle__field_d
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "stopSignal",
+    3,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Core__V1__Lifecycle, stopsignal),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned k8s__io__api__core__v1__lifecycle__field_indices_by_name[] = {
   0,   /* field[0] = postStart */
   1,   /* field[1] = preStop */
+  2,   /* field[2] = stopSignal */
 };
 static const ProtobufCIntRange k8s__io__api__core__v1__lifecycle__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 2 }
+  { 0, 3 }
 };
 const ProtobufCMessageDescriptor k8s__io__api__core__v1__lifecycle__descriptor =
 {
@@ -17006,7 +17865,7 @@ const ProtobufCMessageDescriptor k8s__io__api__core__v1__lifecycle__descriptor =
   "K8s__Io__Api__Core__V1__Lifecycle",
   "k8s.io.api.core.v1",
   sizeof(K8s__Io__Api__Core__V1__Lifecycle),
-  2,
+  3,
   k8s__io__api__core__v1__lifecycle__field_descriptors,
   k8s__io__api__core__v1__lifecycle__field_indices_by_name,
   1,  k8s__io__api__core__v1__lifecycle__number_ranges,
@@ -18483,6 +19342,121 @@ const ProtobufCMessageDescriptor k8s__io__api__core__v1__node_affinity__descript
   (ProtobufCMessageInit) k8s__io__api__core__v1__node_affinity__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
+static const ProtobufCFieldDescriptor k8s__io__api__core__v1__node_allocatable_resource_claim_status__resources_entry__field_descriptors[2] =
+{
+  {
+    "key",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Core__V1__NodeAllocatableResourceClaimStatus__ResourcesEntry, key),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "value",
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Core__V1__NodeAllocatableResourceClaimStatus__ResourcesEntry, value),
+    &k8s__io__apimachinery__pkg__api__resource__quantity__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned k8s__io__api__core__v1__node_allocatable_resource_claim_status__resources_entry__field_indices_by_name[] = {
+  0,   /* field[0] = key */
+  1,   /* field[1] = value */
+};
+static const ProtobufCIntRange k8s__io__api__core__v1__node_allocatable_resource_claim_status__resources_entry__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor k8s__io__api__core__v1__node_allocatable_resource_claim_status__resources_entry__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "k8s.io.api.core.v1.NodeAllocatableResourceClaimStatus.ResourcesEntry",
+  "ResourcesEntry",
+  "K8s__Io__Api__Core__V1__NodeAllocatableResourceClaimStatus__ResourcesEntry",
+  "k8s.io.api.core.v1",
+  sizeof(K8s__Io__Api__Core__V1__NodeAllocatableResourceClaimStatus__ResourcesEntry),
+  2,
+  k8s__io__api__core__v1__node_allocatable_resource_claim_status__resources_entry__field_descriptors,
+  k8s__io__api__core__v1__node_allocatable_resource_claim_status__resources_entry__field_indices_by_name,
+  1,  k8s__io__api__core__v1__node_allocatable_resource_claim_status__resources_entry__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__core__v1__node_allocatable_resource_claim_status__resources_entry__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor k8s__io__api__core__v1__node_allocatable_resource_claim_status__field_descriptors[3] =
+{
+  {
+    "resourceClaimName",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Core__V1__NodeAllocatableResourceClaimStatus, resourceclaimname),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "containers",
+    2,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_STRING,
+    offsetof(K8s__Io__Api__Core__V1__NodeAllocatableResourceClaimStatus, n_containers),
+    offsetof(K8s__Io__Api__Core__V1__NodeAllocatableResourceClaimStatus, containers),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "resources",
+    3,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(K8s__Io__Api__Core__V1__NodeAllocatableResourceClaimStatus, n_resources),
+    offsetof(K8s__Io__Api__Core__V1__NodeAllocatableResourceClaimStatus, resources),
+    &k8s__io__api__core__v1__node_allocatable_resource_claim_status__resources_entry__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned k8s__io__api__core__v1__node_allocatable_resource_claim_status__field_indices_by_name[] = {
+  1,   /* field[1] = containers */
+  0,   /* field[0] = resourceClaimName */
+  2,   /* field[2] = resources */
+};
+static const ProtobufCIntRange k8s__io__api__core__v1__node_allocatable_resource_claim_status__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor k8s__io__api__core__v1__node_allocatable_resource_claim_status__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "k8s.io.api.core.v1.NodeAllocatableResourceClaimStatus",
+  "NodeAllocatableResourceClaimStatus",
+  "K8s__Io__Api__Core__V1__NodeAllocatableResourceClaimStatus",
+  "k8s.io.api.core.v1",
+  sizeof(K8s__Io__Api__Core__V1__NodeAllocatableResourceClaimStatus),
+  3,
+  k8s__io__api__core__v1__node_allocatable_resource_claim_status__field_descriptors,
+  k8s__io__api__core__v1__node_allocatable_resource_claim_status__field_indices_by_name,
+  1,  k8s__io__api__core__v1__node_allocatable_resource_claim_status__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__core__v1__node_allocatable_resource_claim_status__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
 static const ProtobufCFieldDescriptor k8s__io__api__core__v1__node_condition__field_descriptors[6] =
 {
   {
@@ -19339,7 +20313,7 @@ const ProtobufCMessageDescriptor k8s__io__api__core__v1__node_status__allocatabl
   (ProtobufCMessageInit) k8s__io__api__core__v1__node_status__allocatable_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor k8s__io__api__core__v1__node_status__field_descriptors[13] =
+static const ProtobufCFieldDescriptor k8s__io__api__core__v1__node_status__field_descriptors[14] =
 {
   {
     "capacity",
@@ -19497,6 +20471,18 @@ static const ProtobufCFieldDescriptor k8s__io__api__core__v1__node_status__field
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "declaredFeatures",
+    14,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_STRING,
+    offsetof(K8s__Io__Api__Core__V1__NodeStatus, n_declaredfeatures),
+    offsetof(K8s__Io__Api__Core__V1__NodeStatus, declaredfeatures),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned k8s__io__api__core__v1__node_status__field_indices_by_name[] = {
   4,   /* field[4] = addresses */
@@ -19505,6 +20491,7 @@ static const unsigned k8s__io__api__core__v1__node_status__field_indices_by_name
   3,   /* field[3] = conditions */
   10,   /* field[10] = config */
   5,   /* field[5] = daemonEndpoints */
+  13,   /* field[13] = declaredFeatures */
   12,   /* field[12] = features */
   7,   /* field[7] = images */
   6,   /* field[6] = nodeInfo */
@@ -19516,7 +20503,7 @@ static const unsigned k8s__io__api__core__v1__node_status__field_indices_by_name
 static const ProtobufCIntRange k8s__io__api__core__v1__node_status__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 13 }
+  { 0, 14 }
 };
 const ProtobufCMessageDescriptor k8s__io__api__core__v1__node_status__descriptor =
 {
@@ -19526,14 +20513,52 @@ const ProtobufCMessageDescriptor k8s__io__api__core__v1__node_status__descriptor
   "K8s__Io__Api__Core__V1__NodeStatus",
   "k8s.io.api.core.v1",
   sizeof(K8s__Io__Api__Core__V1__NodeStatus),
-  13,
+  14,
   k8s__io__api__core__v1__node_status__field_descriptors,
   k8s__io__api__core__v1__node_status__field_indices_by_name,
   1,  k8s__io__api__core__v1__node_status__number_ranges,
   (ProtobufCMessageInit) k8s__io__api__core__v1__node_status__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor k8s__io__api__core__v1__node_system_info__field_descriptors[10] =
+static const ProtobufCFieldDescriptor k8s__io__api__core__v1__node_swap_status__field_descriptors[1] =
+{
+  {
+    "capacity",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_INT64,
+    offsetof(K8s__Io__Api__Core__V1__NodeSwapStatus, has_capacity),
+    offsetof(K8s__Io__Api__Core__V1__NodeSwapStatus, capacity),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned k8s__io__api__core__v1__node_swap_status__field_indices_by_name[] = {
+  0,   /* field[0] = capacity */
+};
+static const ProtobufCIntRange k8s__io__api__core__v1__node_swap_status__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor k8s__io__api__core__v1__node_swap_status__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "k8s.io.api.core.v1.NodeSwapStatus",
+  "NodeSwapStatus",
+  "K8s__Io__Api__Core__V1__NodeSwapStatus",
+  "k8s.io.api.core.v1",
+  sizeof(K8s__Io__Api__Core__V1__NodeSwapStatus),
+  1,
+  k8s__io__api__core__v1__node_swap_status__field_descriptors,
+  k8s__io__api__core__v1__node_swap_status__field_indices_by_name,
+  1,  k8s__io__api__core__v1__node_swap_status__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__core__v1__node_swap_status__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor k8s__io__api__core__v1__node_system_info__field_descriptors[11] =
 {
   {
     "machineID",
@@ -19655,6 +20680,18 @@ static const ProtobufCFieldDescriptor k8s__io__api__core__v1__node_system_info__
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "swap",
+    11,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Core__V1__NodeSystemInfo, swap),
+    &k8s__io__api__core__v1__node_swap_status__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned k8s__io__api__core__v1__node_system_info__field_indices_by_name[] = {
   9,   /* field[9] = architecture */
@@ -19666,12 +20703,13 @@ static const unsigned k8s__io__api__core__v1__node_system_info__field_indices_by
   0,   /* field[0] = machineID */
   8,   /* field[8] = operatingSystem */
   4,   /* field[4] = osImage */
+  10,   /* field[10] = swap */
   1,   /* field[1] = systemUUID */
 };
 static const ProtobufCIntRange k8s__io__api__core__v1__node_system_info__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 10 }
+  { 0, 11 }
 };
 const ProtobufCMessageDescriptor k8s__io__api__core__v1__node_system_info__descriptor =
 {
@@ -19681,7 +20719,7 @@ const ProtobufCMessageDescriptor k8s__io__api__core__v1__node_system_info__descr
   "K8s__Io__Api__Core__V1__NodeSystemInfo",
   "k8s.io.api.core.v1",
   sizeof(K8s__Io__Api__Core__V1__NodeSystemInfo),
-  10,
+  11,
   k8s__io__api__core__v1__node_system_info__field_descriptors,
   k8s__io__api__core__v1__node_system_info__field_indices_by_name,
   1,  k8s__io__api__core__v1__node_system_info__number_ranges,
@@ -21719,7 +22757,174 @@ const ProtobufCMessageDescriptor k8s__io__api__core__v1__pod_attach_options__des
   (ProtobufCMessageInit) k8s__io__api__core__v1__pod_attach_options__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor k8s__io__api__core__v1__pod_condition__field_descriptors[6] =
+static const ProtobufCFieldDescriptor k8s__io__api__core__v1__pod_certificate_projection__user_annotations_entry__field_descriptors[2] =
+{
+  {
+    "key",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Core__V1__PodCertificateProjection__UserAnnotationsEntry, key),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "value",
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Core__V1__PodCertificateProjection__UserAnnotationsEntry, value),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned k8s__io__api__core__v1__pod_certificate_projection__user_annotations_entry__field_indices_by_name[] = {
+  0,   /* field[0] = key */
+  1,   /* field[1] = value */
+};
+static const ProtobufCIntRange k8s__io__api__core__v1__pod_certificate_projection__user_annotations_entry__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor k8s__io__api__core__v1__pod_certificate_projection__user_annotations_entry__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "k8s.io.api.core.v1.PodCertificateProjection.UserAnnotationsEntry",
+  "UserAnnotationsEntry",
+  "K8s__Io__Api__Core__V1__PodCertificateProjection__UserAnnotationsEntry",
+  "k8s.io.api.core.v1",
+  sizeof(K8s__Io__Api__Core__V1__PodCertificateProjection__UserAnnotationsEntry),
+  2,
+  k8s__io__api__core__v1__pod_certificate_projection__user_annotations_entry__field_descriptors,
+  k8s__io__api__core__v1__pod_certificate_projection__user_annotations_entry__field_indices_by_name,
+  1,  k8s__io__api__core__v1__pod_certificate_projection__user_annotations_entry__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__core__v1__pod_certificate_projection__user_annotations_entry__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor k8s__io__api__core__v1__pod_certificate_projection__field_descriptors[7] =
+{
+  {
+    "signerName",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Core__V1__PodCertificateProjection, signername),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "keyType",
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Core__V1__PodCertificateProjection, keytype),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "maxExpirationSeconds",
+    3,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_INT32,
+    offsetof(K8s__Io__Api__Core__V1__PodCertificateProjection, has_maxexpirationseconds),
+    offsetof(K8s__Io__Api__Core__V1__PodCertificateProjection, maxexpirationseconds),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "credentialBundlePath",
+    4,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Core__V1__PodCertificateProjection, credentialbundlepath),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "keyPath",
+    5,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Core__V1__PodCertificateProjection, keypath),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "certificateChainPath",
+    6,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Core__V1__PodCertificateProjection, certificatechainpath),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "userAnnotations",
+    7,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(K8s__Io__Api__Core__V1__PodCertificateProjection, n_userannotations),
+    offsetof(K8s__Io__Api__Core__V1__PodCertificateProjection, userannotations),
+    &k8s__io__api__core__v1__pod_certificate_projection__user_annotations_entry__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned k8s__io__api__core__v1__pod_certificate_projection__field_indices_by_name[] = {
+  5,   /* field[5] = certificateChainPath */
+  3,   /* field[3] = credentialBundlePath */
+  4,   /* field[4] = keyPath */
+  1,   /* field[1] = keyType */
+  2,   /* field[2] = maxExpirationSeconds */
+  0,   /* field[0] = signerName */
+  6,   /* field[6] = userAnnotations */
+};
+static const ProtobufCIntRange k8s__io__api__core__v1__pod_certificate_projection__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 7 }
+};
+const ProtobufCMessageDescriptor k8s__io__api__core__v1__pod_certificate_projection__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "k8s.io.api.core.v1.PodCertificateProjection",
+  "PodCertificateProjection",
+  "K8s__Io__Api__Core__V1__PodCertificateProjection",
+  "k8s.io.api.core.v1",
+  sizeof(K8s__Io__Api__Core__V1__PodCertificateProjection),
+  7,
+  k8s__io__api__core__v1__pod_certificate_projection__field_descriptors,
+  k8s__io__api__core__v1__pod_certificate_projection__field_indices_by_name,
+  1,  k8s__io__api__core__v1__pod_certificate_projection__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__core__v1__pod_certificate_projection__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor k8s__io__api__core__v1__pod_condition__field_descriptors[7] =
 {
   {
     "type",
@@ -21793,11 +22998,24 @@ static const ProtobufCFieldDescriptor k8s__io__api__core__v1__pod_condition__fie
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "observedGeneration",
+    7,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_INT64,
+    offsetof(K8s__Io__Api__Core__V1__PodCondition, has_observedgeneration),
+    offsetof(K8s__Io__Api__Core__V1__PodCondition, observedgeneration),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned k8s__io__api__core__v1__pod_condition__field_indices_by_name[] = {
   2,   /* field[2] = lastProbeTime */
   3,   /* field[3] = lastTransitionTime */
   5,   /* field[5] = message */
+  6,   /* field[6] = observedGeneration */
   4,   /* field[4] = reason */
   1,   /* field[1] = status */
   0,   /* field[0] = type */
@@ -21805,7 +23023,7 @@ static const unsigned k8s__io__api__core__v1__pod_condition__field_indices_by_na
 static const ProtobufCIntRange k8s__io__api__core__v1__pod_condition__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 6 }
+  { 0, 7 }
 };
 const ProtobufCMessageDescriptor k8s__io__api__core__v1__pod_condition__descriptor =
 {
@@ -21815,7 +23033,7 @@ const ProtobufCMessageDescriptor k8s__io__api__core__v1__pod_condition__descript
   "K8s__Io__Api__Core__V1__PodCondition",
   "k8s.io.api.core.v1",
   sizeof(K8s__Io__Api__Core__V1__PodCondition),
-  6,
+  7,
   k8s__io__api__core__v1__pod_condition__field_descriptors,
   k8s__io__api__core__v1__pod_condition__field_indices_by_name,
   1,  k8s__io__api__core__v1__pod_condition__number_ranges,
@@ -22038,6 +23256,57 @@ const ProtobufCMessageDescriptor k8s__io__api__core__v1__pod_exec_options__descr
   k8s__io__api__core__v1__pod_exec_options__field_indices_by_name,
   1,  k8s__io__api__core__v1__pod_exec_options__number_ranges,
   (ProtobufCMessageInit) k8s__io__api__core__v1__pod_exec_options__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor k8s__io__api__core__v1__pod_extended_resource_claim_status__field_descriptors[2] =
+{
+  {
+    "requestMappings",
+    1,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(K8s__Io__Api__Core__V1__PodExtendedResourceClaimStatus, n_requestmappings),
+    offsetof(K8s__Io__Api__Core__V1__PodExtendedResourceClaimStatus, requestmappings),
+    &k8s__io__api__core__v1__container_extended_resource_request__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "resourceClaimName",
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Core__V1__PodExtendedResourceClaimStatus, resourceclaimname),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned k8s__io__api__core__v1__pod_extended_resource_claim_status__field_indices_by_name[] = {
+  0,   /* field[0] = requestMappings */
+  1,   /* field[1] = resourceClaimName */
+};
+static const ProtobufCIntRange k8s__io__api__core__v1__pod_extended_resource_claim_status__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor k8s__io__api__core__v1__pod_extended_resource_claim_status__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "k8s.io.api.core.v1.PodExtendedResourceClaimStatus",
+  "PodExtendedResourceClaimStatus",
+  "K8s__Io__Api__Core__V1__PodExtendedResourceClaimStatus",
+  "k8s.io.api.core.v1",
+  sizeof(K8s__Io__Api__Core__V1__PodExtendedResourceClaimStatus),
+  2,
+  k8s__io__api__core__v1__pod_extended_resource_claim_status__field_descriptors,
+  k8s__io__api__core__v1__pod_extended_resource_claim_status__field_indices_by_name,
+  1,  k8s__io__api__core__v1__pod_extended_resource_claim_status__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__core__v1__pod_extended_resource_claim_status__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor k8s__io__api__core__v1__pod_ip__field_descriptors[1] =
@@ -22590,6 +23859,44 @@ const ProtobufCMessageDescriptor k8s__io__api__core__v1__pod_scheduling_gate__de
   (ProtobufCMessageInit) k8s__io__api__core__v1__pod_scheduling_gate__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
+static const ProtobufCFieldDescriptor k8s__io__api__core__v1__pod_scheduling_group__field_descriptors[1] =
+{
+  {
+    "podGroupName",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Core__V1__PodSchedulingGroup, podgroupname),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned k8s__io__api__core__v1__pod_scheduling_group__field_indices_by_name[] = {
+  0,   /* field[0] = podGroupName */
+};
+static const ProtobufCIntRange k8s__io__api__core__v1__pod_scheduling_group__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor k8s__io__api__core__v1__pod_scheduling_group__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "k8s.io.api.core.v1.PodSchedulingGroup",
+  "PodSchedulingGroup",
+  "K8s__Io__Api__Core__V1__PodSchedulingGroup",
+  "k8s.io.api.core.v1",
+  sizeof(K8s__Io__Api__Core__V1__PodSchedulingGroup),
+  1,
+  k8s__io__api__core__v1__pod_scheduling_group__field_descriptors,
+  k8s__io__api__core__v1__pod_scheduling_group__field_indices_by_name,
+  1,  k8s__io__api__core__v1__pod_scheduling_group__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__core__v1__pod_scheduling_group__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
 static const ProtobufCFieldDescriptor k8s__io__api__core__v1__pod_security_context__field_descriptors[13] =
 {
   {
@@ -22924,7 +24231,7 @@ const ProtobufCMessageDescriptor k8s__io__api__core__v1__pod_spec__overhead_entr
   (ProtobufCMessageInit) k8s__io__api__core__v1__pod_spec__overhead_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor k8s__io__api__core__v1__pod_spec__field_descriptors[40] =
+static const ProtobufCFieldDescriptor k8s__io__api__core__v1__pod_spec__field_descriptors[42] =
 {
   {
     "volumes",
@@ -23406,6 +24713,30 @@ static const ProtobufCFieldDescriptor k8s__io__api__core__v1__pod_spec__field_de
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "hostnameOverride",
+    41,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Core__V1__PodSpec, hostnameoverride),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "schedulingGroup",
+    43,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Core__V1__PodSpec, schedulinggroup),
+    &k8s__io__api__core__v1__pod_scheduling_group__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned k8s__io__api__core__v1__pod_spec__field_indices_by_name[] = {
   4,   /* field[4] = activeDeadlineSeconds */
@@ -23422,6 +24753,7 @@ static const unsigned k8s__io__api__core__v1__pod_spec__field_indices_by_name[] 
   11,   /* field[11] = hostPID */
   36,   /* field[36] = hostUsers */
   15,   /* field[15] = hostname */
+  40,   /* field[40] = hostnameOverride */
   14,   /* field[14] = imagePullSecrets */
   19,   /* field[19] = initContainers */
   9,   /* field[9] = nodeName */
@@ -23438,6 +24770,7 @@ static const unsigned k8s__io__api__core__v1__pod_spec__field_indices_by_name[] 
   28,   /* field[28] = runtimeClassName */
   18,   /* field[18] = schedulerName */
   37,   /* field[37] = schedulingGates */
+  41,   /* field[41] = schedulingGroup */
   13,   /* field[13] = securityContext */
   8,   /* field[8] = serviceAccount */
   7,   /* field[7] = serviceAccountName */
@@ -23449,10 +24782,11 @@ static const unsigned k8s__io__api__core__v1__pod_spec__field_indices_by_name[] 
   32,   /* field[32] = topologySpreadConstraints */
   0,   /* field[0] = volumes */
 };
-static const ProtobufCIntRange k8s__io__api__core__v1__pod_spec__number_ranges[1 + 1] =
+static const ProtobufCIntRange k8s__io__api__core__v1__pod_spec__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 40 }
+  { 43, 41 },
+  { 0, 42 }
 };
 const ProtobufCMessageDescriptor k8s__io__api__core__v1__pod_spec__descriptor =
 {
@@ -23462,14 +24796,65 @@ const ProtobufCMessageDescriptor k8s__io__api__core__v1__pod_spec__descriptor =
   "K8s__Io__Api__Core__V1__PodSpec",
   "k8s.io.api.core.v1",
   sizeof(K8s__Io__Api__Core__V1__PodSpec),
-  40,
+  42,
   k8s__io__api__core__v1__pod_spec__field_descriptors,
   k8s__io__api__core__v1__pod_spec__field_indices_by_name,
-  1,  k8s__io__api__core__v1__pod_spec__number_ranges,
+  2,  k8s__io__api__core__v1__pod_spec__number_ranges,
   (ProtobufCMessageInit) k8s__io__api__core__v1__pod_spec__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor k8s__io__api__core__v1__pod_status__field_descriptors[16] =
+static const ProtobufCFieldDescriptor k8s__io__api__core__v1__pod_status__allocated_resources_entry__field_descriptors[2] =
+{
+  {
+    "key",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Core__V1__PodStatus__AllocatedResourcesEntry, key),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "value",
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Core__V1__PodStatus__AllocatedResourcesEntry, value),
+    &k8s__io__apimachinery__pkg__api__resource__quantity__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned k8s__io__api__core__v1__pod_status__allocated_resources_entry__field_indices_by_name[] = {
+  0,   /* field[0] = key */
+  1,   /* field[1] = value */
+};
+static const ProtobufCIntRange k8s__io__api__core__v1__pod_status__allocated_resources_entry__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor k8s__io__api__core__v1__pod_status__allocated_resources_entry__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "k8s.io.api.core.v1.PodStatus.AllocatedResourcesEntry",
+  "AllocatedResourcesEntry",
+  "K8s__Io__Api__Core__V1__PodStatus__AllocatedResourcesEntry",
+  "k8s.io.api.core.v1",
+  sizeof(K8s__Io__Api__Core__V1__PodStatus__AllocatedResourcesEntry),
+  2,
+  k8s__io__api__core__v1__pod_status__allocated_resources_entry__field_descriptors,
+  k8s__io__api__core__v1__pod_status__allocated_resources_entry__field_indices_by_name,
+  1,  k8s__io__api__core__v1__pod_status__allocated_resources_entry__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__core__v1__pod_status__allocated_resources_entry__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor k8s__io__api__core__v1__pod_status__field_descriptors[21] =
 {
   {
     "phase",
@@ -23663,16 +25048,80 @@ static const ProtobufCFieldDescriptor k8s__io__api__core__v1__pod_status__field_
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "observedGeneration",
+    17,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_INT64,
+    offsetof(K8s__Io__Api__Core__V1__PodStatus, has_observedgeneration),
+    offsetof(K8s__Io__Api__Core__V1__PodStatus, observedgeneration),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "extendedResourceClaimStatus",
+    18,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Core__V1__PodStatus, extendedresourceclaimstatus),
+    &k8s__io__api__core__v1__pod_extended_resource_claim_status__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "allocatedResources",
+    19,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(K8s__Io__Api__Core__V1__PodStatus, n_allocatedresources),
+    offsetof(K8s__Io__Api__Core__V1__PodStatus, allocatedresources),
+    &k8s__io__api__core__v1__pod_status__allocated_resources_entry__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "resources",
+    20,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Core__V1__PodStatus, resources),
+    &k8s__io__api__core__v1__resource_requirements__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "nodeAllocatableResourceClaimStatuses",
+    21,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(K8s__Io__Api__Core__V1__PodStatus, n_nodeallocatableresourceclaimstatuses),
+    offsetof(K8s__Io__Api__Core__V1__PodStatus, nodeallocatableresourceclaimstatuses),
+    &k8s__io__api__core__v1__node_allocatable_resource_claim_status__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned k8s__io__api__core__v1__pod_status__field_indices_by_name[] = {
+  18,   /* field[18] = allocatedResources */
   1,   /* field[1] = conditions */
   7,   /* field[7] = containerStatuses */
   12,   /* field[12] = ephemeralContainerStatuses */
+  17,   /* field[17] = extendedResourceClaimStatus */
   4,   /* field[4] = hostIP */
   15,   /* field[15] = hostIPs */
   9,   /* field[9] = initContainerStatuses */
   2,   /* field[2] = message */
+  20,   /* field[20] = nodeAllocatableResourceClaimStatuses */
   10,   /* field[10] = nominatedNodeName */
+  16,   /* field[16] = observedGeneration */
   0,   /* field[0] = phase */
   5,   /* field[5] = podIP */
   11,   /* field[11] = podIPs */
@@ -23680,12 +25129,13 @@ static const unsigned k8s__io__api__core__v1__pod_status__field_indices_by_name[
   3,   /* field[3] = reason */
   13,   /* field[13] = resize */
   14,   /* field[14] = resourceClaimStatuses */
+  19,   /* field[19] = resources */
   6,   /* field[6] = startTime */
 };
 static const ProtobufCIntRange k8s__io__api__core__v1__pod_status__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 16 }
+  { 0, 21 }
 };
 const ProtobufCMessageDescriptor k8s__io__api__core__v1__pod_status__descriptor =
 {
@@ -23695,7 +25145,7 @@ const ProtobufCMessageDescriptor k8s__io__api__core__v1__pod_status__descriptor 
   "K8s__Io__Api__Core__V1__PodStatus",
   "k8s.io.api.core.v1",
   sizeof(K8s__Io__Api__Core__V1__PodStatus),
-  16,
+  21,
   k8s__io__api__core__v1__pod_status__field_descriptors,
   k8s__io__api__core__v1__pod_status__field_indices_by_name,
   1,  k8s__io__api__core__v1__pod_status__number_ranges,
@@ -25420,7 +26870,7 @@ const ProtobufCMessageDescriptor k8s__io__api__core__v1__resource_field_selector
   (ProtobufCMessageInit) k8s__io__api__core__v1__resource_field_selector__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor k8s__io__api__core__v1__resource_health__field_descriptors[2] =
+static const ProtobufCFieldDescriptor k8s__io__api__core__v1__resource_health__field_descriptors[3] =
 {
   {
     "resourceID",
@@ -25446,15 +26896,29 @@ static const ProtobufCFieldDescriptor k8s__io__api__core__v1__resource_health__f
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "message",
+    6,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Core__V1__ResourceHealth, message),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned k8s__io__api__core__v1__resource_health__field_indices_by_name[] = {
   1,   /* field[1] = health */
+  2,   /* field[2] = message */
   0,   /* field[0] = resourceID */
 };
-static const ProtobufCIntRange k8s__io__api__core__v1__resource_health__number_ranges[1 + 1] =
+static const ProtobufCIntRange k8s__io__api__core__v1__resource_health__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 2 }
+  { 6, 2 },
+  { 0, 3 }
 };
 const ProtobufCMessageDescriptor k8s__io__api__core__v1__resource_health__descriptor =
 {
@@ -25464,10 +26928,10 @@ const ProtobufCMessageDescriptor k8s__io__api__core__v1__resource_health__descri
   "K8s__Io__Api__Core__V1__ResourceHealth",
   "k8s.io.api.core.v1",
   sizeof(K8s__Io__Api__Core__V1__ResourceHealth),
-  2,
+  3,
   k8s__io__api__core__v1__resource_health__field_descriptors,
   k8s__io__api__core__v1__resource_health__field_indices_by_name,
-  1,  k8s__io__api__core__v1__resource_health__number_ranges,
+  2,  k8s__io__api__core__v1__resource_health__number_ranges,
   (ProtobufCMessageInit) k8s__io__api__core__v1__resource_health__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -29320,7 +30784,7 @@ const ProtobufCMessageDescriptor k8s__io__api__core__v1__volume_mount__descripto
   (ProtobufCMessageInit) k8s__io__api__core__v1__volume_mount__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor k8s__io__api__core__v1__volume_mount_status__field_descriptors[4] =
+static const ProtobufCFieldDescriptor k8s__io__api__core__v1__volume_mount_status__field_descriptors[5] =
 {
   {
     "name",
@@ -29370,17 +30834,30 @@ static const ProtobufCFieldDescriptor k8s__io__api__core__v1__volume_mount_statu
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "volumeStatus",
+    5,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Core__V1__VolumeMountStatus, volumestatus),
+    &k8s__io__api__core__v1__volume_status__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned k8s__io__api__core__v1__volume_mount_status__field_indices_by_name[] = {
   1,   /* field[1] = mountPath */
   0,   /* field[0] = name */
   2,   /* field[2] = readOnly */
   3,   /* field[3] = recursiveReadOnly */
+  4,   /* field[4] = volumeStatus */
 };
 static const ProtobufCIntRange k8s__io__api__core__v1__volume_mount_status__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 4 }
+  { 0, 5 }
 };
 const ProtobufCMessageDescriptor k8s__io__api__core__v1__volume_mount_status__descriptor =
 {
@@ -29390,7 +30867,7 @@ const ProtobufCMessageDescriptor k8s__io__api__core__v1__volume_mount_status__de
   "K8s__Io__Api__Core__V1__VolumeMountStatus",
   "k8s.io.api.core.v1",
   sizeof(K8s__Io__Api__Core__V1__VolumeMountStatus),
-  4,
+  5,
   k8s__io__api__core__v1__volume_mount_status__field_descriptors,
   k8s__io__api__core__v1__volume_mount_status__field_indices_by_name,
   1,  k8s__io__api__core__v1__volume_mount_status__number_ranges,
@@ -29435,7 +30912,7 @@ const ProtobufCMessageDescriptor k8s__io__api__core__v1__volume_node_affinity__d
   (ProtobufCMessageInit) k8s__io__api__core__v1__volume_node_affinity__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor k8s__io__api__core__v1__volume_projection__field_descriptors[5] =
+static const ProtobufCFieldDescriptor k8s__io__api__core__v1__volume_projection__field_descriptors[6] =
 {
   {
     "secret",
@@ -29497,18 +30974,31 @@ static const ProtobufCFieldDescriptor k8s__io__api__core__v1__volume_projection_
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "podCertificate",
+    6,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Core__V1__VolumeProjection, podcertificate),
+    &k8s__io__api__core__v1__pod_certificate_projection__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned k8s__io__api__core__v1__volume_projection__field_indices_by_name[] = {
   4,   /* field[4] = clusterTrustBundle */
   2,   /* field[2] = configMap */
   1,   /* field[1] = downwardAPI */
+  5,   /* field[5] = podCertificate */
   0,   /* field[0] = secret */
   3,   /* field[3] = serviceAccountToken */
 };
 static const ProtobufCIntRange k8s__io__api__core__v1__volume_projection__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 5 }
+  { 0, 6 }
 };
 const ProtobufCMessageDescriptor k8s__io__api__core__v1__volume_projection__descriptor =
 {
@@ -29518,7 +31008,7 @@ const ProtobufCMessageDescriptor k8s__io__api__core__v1__volume_projection__desc
   "K8s__Io__Api__Core__V1__VolumeProjection",
   "k8s.io.api.core.v1",
   sizeof(K8s__Io__Api__Core__V1__VolumeProjection),
-  5,
+  6,
   k8s__io__api__core__v1__volume_projection__field_descriptors,
   k8s__io__api__core__v1__volume_projection__field_indices_by_name,
   1,  k8s__io__api__core__v1__volume_projection__number_ranges,
@@ -30091,6 +31581,44 @@ const ProtobufCMessageDescriptor k8s__io__api__core__v1__volume_source__descript
   k8s__io__api__core__v1__volume_source__field_indices_by_name,
   1,  k8s__io__api__core__v1__volume_source__number_ranges,
   (ProtobufCMessageInit) k8s__io__api__core__v1__volume_source__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor k8s__io__api__core__v1__volume_status__field_descriptors[1] =
+{
+  {
+    "image",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Core__V1__VolumeStatus, image),
+    &k8s__io__api__core__v1__image_volume_status__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned k8s__io__api__core__v1__volume_status__field_indices_by_name[] = {
+  0,   /* field[0] = image */
+};
+static const ProtobufCIntRange k8s__io__api__core__v1__volume_status__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor k8s__io__api__core__v1__volume_status__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "k8s.io.api.core.v1.VolumeStatus",
+  "VolumeStatus",
+  "K8s__Io__Api__Core__V1__VolumeStatus",
+  "k8s.io.api.core.v1",
+  sizeof(K8s__Io__Api__Core__V1__VolumeStatus),
+  1,
+  k8s__io__api__core__v1__volume_status__field_descriptors,
+  k8s__io__api__core__v1__volume_status__field_indices_by_name,
+  1,  k8s__io__api__core__v1__volume_status__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__core__v1__volume_status__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor k8s__io__api__core__v1__vsphere_virtual_disk_volume_source__field_descriptors[4] =

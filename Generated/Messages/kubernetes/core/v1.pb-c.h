@@ -53,9 +53,12 @@ typedef struct K8s__Io__Api__Core__V1__ConfigMapNodeConfigSource K8s__Io__Api__C
 typedef struct K8s__Io__Api__Core__V1__ConfigMapProjection K8s__Io__Api__Core__V1__ConfigMapProjection;
 typedef struct K8s__Io__Api__Core__V1__ConfigMapVolumeSource K8s__Io__Api__Core__V1__ConfigMapVolumeSource;
 typedef struct K8s__Io__Api__Core__V1__Container K8s__Io__Api__Core__V1__Container;
+typedef struct K8s__Io__Api__Core__V1__ContainerExtendedResourceRequest K8s__Io__Api__Core__V1__ContainerExtendedResourceRequest;
 typedef struct K8s__Io__Api__Core__V1__ContainerImage K8s__Io__Api__Core__V1__ContainerImage;
 typedef struct K8s__Io__Api__Core__V1__ContainerPort K8s__Io__Api__Core__V1__ContainerPort;
 typedef struct K8s__Io__Api__Core__V1__ContainerResizePolicy K8s__Io__Api__Core__V1__ContainerResizePolicy;
+typedef struct K8s__Io__Api__Core__V1__ContainerRestartRule K8s__Io__Api__Core__V1__ContainerRestartRule;
+typedef struct K8s__Io__Api__Core__V1__ContainerRestartRuleOnExitCodes K8s__Io__Api__Core__V1__ContainerRestartRuleOnExitCodes;
 typedef struct K8s__Io__Api__Core__V1__ContainerState K8s__Io__Api__Core__V1__ContainerState;
 typedef struct K8s__Io__Api__Core__V1__ContainerStateRunning K8s__Io__Api__Core__V1__ContainerStateRunning;
 typedef struct K8s__Io__Api__Core__V1__ContainerStateTerminated K8s__Io__Api__Core__V1__ContainerStateTerminated;
@@ -85,6 +88,7 @@ typedef struct K8s__Io__Api__Core__V1__EventSeries K8s__Io__Api__Core__V1__Event
 typedef struct K8s__Io__Api__Core__V1__EventSource K8s__Io__Api__Core__V1__EventSource;
 typedef struct K8s__Io__Api__Core__V1__ExecAction K8s__Io__Api__Core__V1__ExecAction;
 typedef struct K8s__Io__Api__Core__V1__FCVolumeSource K8s__Io__Api__Core__V1__FCVolumeSource;
+typedef struct K8s__Io__Api__Core__V1__FileKeySelector K8s__Io__Api__Core__V1__FileKeySelector;
 typedef struct K8s__Io__Api__Core__V1__FlexPersistentVolumeSource K8s__Io__Api__Core__V1__FlexPersistentVolumeSource;
 typedef struct K8s__Io__Api__Core__V1__FlexPersistentVolumeSource__OptionsEntry K8s__Io__Api__Core__V1__FlexPersistentVolumeSource__OptionsEntry;
 typedef struct K8s__Io__Api__Core__V1__FlexVolumeSource K8s__Io__Api__Core__V1__FlexVolumeSource;
@@ -103,6 +107,7 @@ typedef struct K8s__Io__Api__Core__V1__HostPathVolumeSource K8s__Io__Api__Core__
 typedef struct K8s__Io__Api__Core__V1__ISCSIPersistentVolumeSource K8s__Io__Api__Core__V1__ISCSIPersistentVolumeSource;
 typedef struct K8s__Io__Api__Core__V1__ISCSIVolumeSource K8s__Io__Api__Core__V1__ISCSIVolumeSource;
 typedef struct K8s__Io__Api__Core__V1__ImageVolumeSource K8s__Io__Api__Core__V1__ImageVolumeSource;
+typedef struct K8s__Io__Api__Core__V1__ImageVolumeStatus K8s__Io__Api__Core__V1__ImageVolumeStatus;
 typedef struct K8s__Io__Api__Core__V1__KeyToPath K8s__Io__Api__Core__V1__KeyToPath;
 typedef struct K8s__Io__Api__Core__V1__Lifecycle K8s__Io__Api__Core__V1__Lifecycle;
 typedef struct K8s__Io__Api__Core__V1__LifecycleHandler K8s__Io__Api__Core__V1__LifecycleHandler;
@@ -131,6 +136,8 @@ typedef struct K8s__Io__Api__Core__V1__NamespaceStatus K8s__Io__Api__Core__V1__N
 typedef struct K8s__Io__Api__Core__V1__Node K8s__Io__Api__Core__V1__Node;
 typedef struct K8s__Io__Api__Core__V1__NodeAddress K8s__Io__Api__Core__V1__NodeAddress;
 typedef struct K8s__Io__Api__Core__V1__NodeAffinity K8s__Io__Api__Core__V1__NodeAffinity;
+typedef struct K8s__Io__Api__Core__V1__NodeAllocatableResourceClaimStatus K8s__Io__Api__Core__V1__NodeAllocatableResourceClaimStatus;
+typedef struct K8s__Io__Api__Core__V1__NodeAllocatableResourceClaimStatus__ResourcesEntry K8s__Io__Api__Core__V1__NodeAllocatableResourceClaimStatus__ResourcesEntry;
 typedef struct K8s__Io__Api__Core__V1__NodeCondition K8s__Io__Api__Core__V1__NodeCondition;
 typedef struct K8s__Io__Api__Core__V1__NodeConfigSource K8s__Io__Api__Core__V1__NodeConfigSource;
 typedef struct K8s__Io__Api__Core__V1__NodeConfigStatus K8s__Io__Api__Core__V1__NodeConfigStatus;
@@ -147,6 +154,7 @@ typedef struct K8s__Io__Api__Core__V1__NodeSpec K8s__Io__Api__Core__V1__NodeSpec
 typedef struct K8s__Io__Api__Core__V1__NodeStatus K8s__Io__Api__Core__V1__NodeStatus;
 typedef struct K8s__Io__Api__Core__V1__NodeStatus__CapacityEntry K8s__Io__Api__Core__V1__NodeStatus__CapacityEntry;
 typedef struct K8s__Io__Api__Core__V1__NodeStatus__AllocatableEntry K8s__Io__Api__Core__V1__NodeStatus__AllocatableEntry;
+typedef struct K8s__Io__Api__Core__V1__NodeSwapStatus K8s__Io__Api__Core__V1__NodeSwapStatus;
 typedef struct K8s__Io__Api__Core__V1__NodeSystemInfo K8s__Io__Api__Core__V1__NodeSystemInfo;
 typedef struct K8s__Io__Api__Core__V1__ObjectFieldSelector K8s__Io__Api__Core__V1__ObjectFieldSelector;
 typedef struct K8s__Io__Api__Core__V1__ObjectReference K8s__Io__Api__Core__V1__ObjectReference;
@@ -172,10 +180,13 @@ typedef struct K8s__Io__Api__Core__V1__PodAffinity K8s__Io__Api__Core__V1__PodAf
 typedef struct K8s__Io__Api__Core__V1__PodAffinityTerm K8s__Io__Api__Core__V1__PodAffinityTerm;
 typedef struct K8s__Io__Api__Core__V1__PodAntiAffinity K8s__Io__Api__Core__V1__PodAntiAffinity;
 typedef struct K8s__Io__Api__Core__V1__PodAttachOptions K8s__Io__Api__Core__V1__PodAttachOptions;
+typedef struct K8s__Io__Api__Core__V1__PodCertificateProjection K8s__Io__Api__Core__V1__PodCertificateProjection;
+typedef struct K8s__Io__Api__Core__V1__PodCertificateProjection__UserAnnotationsEntry K8s__Io__Api__Core__V1__PodCertificateProjection__UserAnnotationsEntry;
 typedef struct K8s__Io__Api__Core__V1__PodCondition K8s__Io__Api__Core__V1__PodCondition;
 typedef struct K8s__Io__Api__Core__V1__PodDNSConfig K8s__Io__Api__Core__V1__PodDNSConfig;
 typedef struct K8s__Io__Api__Core__V1__PodDNSConfigOption K8s__Io__Api__Core__V1__PodDNSConfigOption;
 typedef struct K8s__Io__Api__Core__V1__PodExecOptions K8s__Io__Api__Core__V1__PodExecOptions;
+typedef struct K8s__Io__Api__Core__V1__PodExtendedResourceClaimStatus K8s__Io__Api__Core__V1__PodExtendedResourceClaimStatus;
 typedef struct K8s__Io__Api__Core__V1__PodIP K8s__Io__Api__Core__V1__PodIP;
 typedef struct K8s__Io__Api__Core__V1__PodList K8s__Io__Api__Core__V1__PodList;
 typedef struct K8s__Io__Api__Core__V1__PodLogOptions K8s__Io__Api__Core__V1__PodLogOptions;
@@ -186,12 +197,14 @@ typedef struct K8s__Io__Api__Core__V1__PodReadinessGate K8s__Io__Api__Core__V1__
 typedef struct K8s__Io__Api__Core__V1__PodResourceClaim K8s__Io__Api__Core__V1__PodResourceClaim;
 typedef struct K8s__Io__Api__Core__V1__PodResourceClaimStatus K8s__Io__Api__Core__V1__PodResourceClaimStatus;
 typedef struct K8s__Io__Api__Core__V1__PodSchedulingGate K8s__Io__Api__Core__V1__PodSchedulingGate;
+typedef struct K8s__Io__Api__Core__V1__PodSchedulingGroup K8s__Io__Api__Core__V1__PodSchedulingGroup;
 typedef struct K8s__Io__Api__Core__V1__PodSecurityContext K8s__Io__Api__Core__V1__PodSecurityContext;
 typedef struct K8s__Io__Api__Core__V1__PodSignature K8s__Io__Api__Core__V1__PodSignature;
 typedef struct K8s__Io__Api__Core__V1__PodSpec K8s__Io__Api__Core__V1__PodSpec;
 typedef struct K8s__Io__Api__Core__V1__PodSpec__NodeSelectorEntry K8s__Io__Api__Core__V1__PodSpec__NodeSelectorEntry;
 typedef struct K8s__Io__Api__Core__V1__PodSpec__OverheadEntry K8s__Io__Api__Core__V1__PodSpec__OverheadEntry;
 typedef struct K8s__Io__Api__Core__V1__PodStatus K8s__Io__Api__Core__V1__PodStatus;
+typedef struct K8s__Io__Api__Core__V1__PodStatus__AllocatedResourcesEntry K8s__Io__Api__Core__V1__PodStatus__AllocatedResourcesEntry;
 typedef struct K8s__Io__Api__Core__V1__PodStatusResult K8s__Io__Api__Core__V1__PodStatusResult;
 typedef struct K8s__Io__Api__Core__V1__PodTemplate K8s__Io__Api__Core__V1__PodTemplate;
 typedef struct K8s__Io__Api__Core__V1__PodTemplateList K8s__Io__Api__Core__V1__PodTemplateList;
@@ -278,6 +291,7 @@ typedef struct K8s__Io__Api__Core__V1__VolumeResourceRequirements K8s__Io__Api__
 typedef struct K8s__Io__Api__Core__V1__VolumeResourceRequirements__LimitsEntry K8s__Io__Api__Core__V1__VolumeResourceRequirements__LimitsEntry;
 typedef struct K8s__Io__Api__Core__V1__VolumeResourceRequirements__RequestsEntry K8s__Io__Api__Core__V1__VolumeResourceRequirements__RequestsEntry;
 typedef struct K8s__Io__Api__Core__V1__VolumeSource K8s__Io__Api__Core__V1__VolumeSource;
+typedef struct K8s__Io__Api__Core__V1__VolumeStatus K8s__Io__Api__Core__V1__VolumeStatus;
 typedef struct K8s__Io__Api__Core__V1__VsphereVirtualDiskVolumeSource K8s__Io__Api__Core__V1__VsphereVirtualDiskVolumeSource;
 typedef struct K8s__Io__Api__Core__V1__WeightedPodAffinityTerm K8s__Io__Api__Core__V1__WeightedPodAffinityTerm;
 typedef struct K8s__Io__Api__Core__V1__WindowsSecurityContextOptions K8s__Io__Api__Core__V1__WindowsSecurityContextOptions;
@@ -1226,10 +1240,40 @@ struct  K8s__Io__Api__Core__V1__Container
    * (a sidecar).
    */
   char *restartpolicy;
+  /*
+   * Up to 20 rules for when the container exits. The first that matches decides, and otherwise the container's
+   * `restartPolicy`, which must be set.
+   */
+  size_t n_restartpolicyrules;
+  K8s__Io__Api__Core__V1__ContainerRestartRule **restartpolicyrules;
 };
 #define K8S__IO__API__CORE__V1__CONTAINER__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__core__v1__container__descriptor) \
-    , NULL, NULL, 0,NULL, 0,NULL, NULL, 0,NULL, 0,NULL, NULL, 0,NULL, NULL, NULL, NULL, NULL, NULL, NULL, 0, 0, 0, 0, 0, 0, 0,NULL, NULL, 0,NULL, NULL, 0,NULL, NULL }
+    , NULL, NULL, 0,NULL, 0,NULL, NULL, 0,NULL, 0,NULL, NULL, 0,NULL, NULL, NULL, NULL, NULL, NULL, NULL, 0, 0, 0, 0, 0, 0, 0,NULL, NULL, 0,NULL, NULL, 0,NULL, NULL, 0,NULL }
+
+
+/*
+ * Links a container's extended resource to a request of a ResourceClaim.
+ */
+struct  K8s__Io__Api__Core__V1__ContainerExtendedResourceRequest
+{
+  ProtobufCMessage base;
+  /*
+   * The container that asks for the resource.
+   */
+  char *containername;
+  /*
+   * The extended resource.
+   */
+  char *resourcename;
+  /*
+   * The request in the claim that provides it.
+   */
+  char *requestname;
+};
+#define K8S__IO__API__CORE__V1__CONTAINER_EXTENDED_RESOURCE_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__core__v1__container_extended_resource_request__descriptor) \
+    , NULL, NULL, NULL }
 
 
 /*
@@ -1306,6 +1350,47 @@ struct  K8s__Io__Api__Core__V1__ContainerResizePolicy
 #define K8S__IO__API__CORE__V1__CONTAINER_RESIZE_POLICY__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__core__v1__container_resize_policy__descriptor) \
     , NULL, NULL }
+
+
+/*
+ * A reaction to certain exit codes of a container.
+ */
+struct  K8s__Io__Api__Core__V1__ContainerRestartRule
+{
+  ProtobufCMessage base;
+  /*
+   * Restart starts this container again, and RestartAllContainers the whole pod, from its first init container.
+   */
+  char *action;
+  /*
+   * The exit codes that the rule applies to.
+   */
+  K8s__Io__Api__Core__V1__ContainerRestartRuleOnExitCodes *exitcodes;
+};
+#define K8S__IO__API__CORE__V1__CONTAINER_RESTART_RULE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__core__v1__container_restart_rule__descriptor) \
+    , NULL, NULL }
+
+
+/*
+ * A condition on a container's exit code.
+ */
+struct  K8s__Io__Api__Core__V1__ContainerRestartRuleOnExitCodes
+{
+  ProtobufCMessage base;
+  /*
+   * Whether the exit code must be among the values (In) or not (NotIn).
+   */
+  char *operator_;
+  /*
+   * Up to 255 exit codes.
+   */
+  size_t n_values;
+  int32_t *values;
+};
+#define K8S__IO__API__CORE__V1__CONTAINER_RESTART_RULE_ON_EXIT_CODES__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__core__v1__container_restart_rule_on_exit_codes__descriptor) \
+    , NULL, 0,NULL }
 
 
 /*
@@ -1489,10 +1574,14 @@ struct  K8s__Io__Api__Core__V1__ContainerStatus
    */
   size_t n_allocatedresourcesstatus;
   K8s__Io__Api__Core__V1__ResourceStatus **allocatedresourcesstatus;
+  /*
+   * The signal that will stop the container.
+   */
+  char *stopsignal;
 };
 #define K8S__IO__API__CORE__V1__CONTAINER_STATUS__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__core__v1__container_status__descriptor) \
-    , NULL, NULL, NULL, 0, 0, 0, 0, NULL, NULL, NULL, 0, 0, 0,NULL, NULL, 0,NULL, NULL, 0,NULL }
+    , NULL, NULL, NULL, 0, 0, 0, 0, NULL, NULL, NULL, 0, 0, 0,NULL, NULL, 0,NULL, NULL, 0,NULL, NULL }
 
 
 /*
@@ -1814,10 +1903,14 @@ struct  K8s__Io__Api__Core__V1__EnvVarSource
    * An entry of a Secret.
    */
   K8s__Io__Api__Core__V1__SecretKeySelector *secretkeyref;
+  /*
+   * A variable from a file in an emptyDir volume, read when the container starts.
+   */
+  K8s__Io__Api__Core__V1__FileKeySelector *filekeyref;
 };
 #define K8S__IO__API__CORE__V1__ENV_VAR_SOURCE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__core__v1__env_var_source__descriptor) \
-    , NULL, NULL, NULL, NULL }
+    , NULL, NULL, NULL, NULL, NULL }
 
 
 /*
@@ -1955,10 +2048,15 @@ struct  K8s__Io__Api__Core__V1__EphemeralContainerCommon
    * Not allowed for ephemeral containers.
    */
   char *restartpolicy;
+  /*
+   * Not allowed for ephemeral containers.
+   */
+  size_t n_restartpolicyrules;
+  K8s__Io__Api__Core__V1__ContainerRestartRule **restartpolicyrules;
 };
 #define K8S__IO__API__CORE__V1__EPHEMERAL_CONTAINER_COMMON__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__core__v1__ephemeral_container_common__descriptor) \
-    , NULL, NULL, 0,NULL, 0,NULL, NULL, 0,NULL, 0,NULL, NULL, 0,NULL, NULL, NULL, NULL, NULL, NULL, NULL, 0, 0, 0, 0, 0, 0, 0,NULL, NULL, 0,NULL, NULL, 0,NULL, NULL }
+    , NULL, NULL, 0,NULL, 0,NULL, NULL, 0,NULL, 0,NULL, NULL, 0,NULL, NULL, NULL, NULL, NULL, NULL, NULL, 0, 0, 0, 0, 0, 0, 0,NULL, NULL, 0,NULL, NULL, 0,NULL, NULL, 0,NULL }
 
 
 /*
@@ -2164,6 +2262,35 @@ struct  K8s__Io__Api__Core__V1__FCVolumeSource
 #define K8S__IO__API__CORE__V1__FCVOLUME_SOURCE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__core__v1__fcvolume_source__descriptor) \
     , 0,NULL, 0, 0, NULL, 0, 0, 0,NULL }
+
+
+/*
+ * A variable in a file of `NAME='value'` lines.
+ */
+struct  K8s__Io__Api__Core__V1__FileKeySelector
+{
+  ProtobufCMessage base;
+  /*
+   * The emptyDir volume that has the file.
+   */
+  char *volumename;
+  /*
+   * The file's path inside the volume, without `..`.
+   */
+  char *path;
+  /*
+   * The variable's name in the file.
+   */
+  char *key;
+  /*
+   * Lets the container start without the variable if it is not found.
+   */
+  protobuf_c_boolean has_optional;
+  protobuf_c_boolean optional;
+};
+#define K8S__IO__API__CORE__V1__FILE_KEY_SELECTOR__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__core__v1__file_key_selector__descriptor) \
+    , NULL, NULL, NULL, 0, 0 }
 
 
 struct  K8s__Io__Api__Core__V1__FlexPersistentVolumeSource__OptionsEntry
@@ -2665,6 +2792,22 @@ struct  K8s__Io__Api__Core__V1__ImageVolumeSource
 
 
 /*
+ * The state of an image volume.
+ */
+struct  K8s__Io__Api__Core__V1__ImageVolumeStatus
+{
+  ProtobufCMessage base;
+  /*
+   * The mounted image, with its digest.
+   */
+  char *imageref;
+};
+#define K8S__IO__API__CORE__V1__IMAGE_VOLUME_STATUS__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__core__v1__image_volume_status__descriptor) \
+    , NULL }
+
+
+/*
  * Puts one entry into a file.
  */
 struct  K8s__Io__Api__Core__V1__KeyToPath
@@ -2703,10 +2846,14 @@ struct  K8s__Io__Api__Core__V1__Lifecycle
    * Done before the container is told to end. The time it takes counts towards the pod's grace period.
    */
   K8s__Io__Api__Core__V1__LifecycleHandler *prestop;
+  /*
+   * The signal that stops the container, instead of its image's. It needs `spec.os.name`.
+   */
+  char *stopsignal;
 };
 #define K8S__IO__API__CORE__V1__LIFECYCLE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__core__v1__lifecycle__descriptor) \
-    , NULL, NULL }
+    , NULL, NULL, NULL }
 
 
 /*
@@ -3243,6 +3390,43 @@ struct  K8s__Io__Api__Core__V1__NodeAffinity
     , NULL, 0,NULL }
 
 
+struct  K8s__Io__Api__Core__V1__NodeAllocatableResourceClaimStatus__ResourcesEntry
+{
+  ProtobufCMessage base;
+  char *key;
+  K8s__Io__Apimachinery__Pkg__Api__Resource__Quantity *value;
+};
+#define K8S__IO__API__CORE__V1__NODE_ALLOCATABLE_RESOURCE_CLAIM_STATUS__RESOURCES_ENTRY__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__core__v1__node_allocatable_resource_claim_status__resources_entry__descriptor) \
+    , NULL, NULL }
+
+
+/*
+ * The node's own resources that one ResourceClaim takes.
+ */
+struct  K8s__Io__Api__Core__V1__NodeAllocatableResourceClaimStatus
+{
+  ProtobufCMessage base;
+  /*
+   * The name of the claim.
+   */
+  char *resourceclaimname;
+  /*
+   * The containers that use the claim.
+   */
+  size_t n_containers;
+  char **containers;
+  /*
+   * The amounts, by resource.
+   */
+  size_t n_resources;
+  K8s__Io__Api__Core__V1__NodeAllocatableResourceClaimStatus__ResourcesEntry **resources;
+};
+#define K8S__IO__API__CORE__V1__NODE_ALLOCATABLE_RESOURCE_CLAIM_STATUS__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__core__v1__node_allocatable_resource_claim_status__descriptor) \
+    , NULL, 0,NULL, 0,NULL }
+
+
 /*
  * One observation about the state of a Node.
  */
@@ -3630,10 +3814,32 @@ struct  K8s__Io__Api__Core__V1__NodeStatus
    * What the container runtime can do.
    */
   K8s__Io__Api__Core__V1__NodeFeatures *features;
+  /*
+   * The sorted names of the recent features that the kubelet supports.
+   */
+  size_t n_declaredfeatures;
+  char **declaredfeatures;
 };
 #define K8S__IO__API__CORE__V1__NODE_STATUS__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__core__v1__node_status__descriptor) \
-    , 0,NULL, 0,NULL, NULL, 0,NULL, 0,NULL, NULL, NULL, 0,NULL, 0,NULL, 0,NULL, NULL, 0,NULL, NULL }
+    , 0,NULL, 0,NULL, NULL, 0,NULL, 0,NULL, NULL, NULL, 0,NULL, 0,NULL, 0,NULL, NULL, 0,NULL, NULL, 0,NULL }
+
+
+/*
+ * The swap space of a node.
+ */
+struct  K8s__Io__Api__Core__V1__NodeSwapStatus
+{
+  ProtobufCMessage base;
+  /*
+   * Its size in bytes.
+   */
+  protobuf_c_boolean has_capacity;
+  int64_t capacity;
+};
+#define K8S__IO__API__CORE__V1__NODE_SWAP_STATUS__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__core__v1__node_swap_status__descriptor) \
+    , 0, 0 }
 
 
 /*
@@ -3682,10 +3888,14 @@ struct  K8s__Io__Api__Core__V1__NodeSystemInfo
    * The processor's architecture, such as amd64 or arm64.
    */
   char *architecture;
+  /*
+   * The node's swap space.
+   */
+  K8s__Io__Api__Core__V1__NodeSwapStatus *swap;
 };
 #define K8S__IO__API__CORE__V1__NODE_SYSTEM_INFO__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__core__v1__node_system_info__descriptor) \
-    , NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL }
+    , NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL }
 
 
 /*
@@ -4406,6 +4616,59 @@ struct  K8s__Io__Api__Core__V1__PodAttachOptions
     , 0, 0, 0, 0, 0, 0, 0, 0, NULL }
 
 
+struct  K8s__Io__Api__Core__V1__PodCertificateProjection__UserAnnotationsEntry
+{
+  ProtobufCMessage base;
+  char *key;
+  char *value;
+};
+#define K8S__IO__API__CORE__V1__POD_CERTIFICATE_PROJECTION__USER_ANNOTATIONS_ENTRY__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__core__v1__pod_certificate_projection__user_annotations_entry__descriptor) \
+    , NULL, NULL }
+
+
+/*
+ * Files with a pod's private key and X.509 certificate.
+ */
+struct  K8s__Io__Api__Core__V1__PodCertificateProjection
+{
+  ProtobufCMessage base;
+  /*
+   * The signer that is asked for the certificate.
+   */
+  char *signername;
+  /*
+   * The algorithm and size of the key, such as ECDSAP256.
+   */
+  char *keytype;
+  /*
+   * The longest validity that the certificate may have.
+   */
+  protobuf_c_boolean has_maxexpirationseconds;
+  int32_t maxexpirationseconds;
+  /*
+   * The path of one PEM file with both the key and the certificate chain.
+   */
+  char *credentialbundlepath;
+  /*
+   * The path of a file with only the key.
+   */
+  char *keypath;
+  /*
+   * The path of a file with only the certificate chain.
+   */
+  char *certificatechainpath;
+  /*
+   * Values that are passed to the signer unchecked.
+   */
+  size_t n_userannotations;
+  K8s__Io__Api__Core__V1__PodCertificateProjection__UserAnnotationsEntry **userannotations;
+};
+#define K8S__IO__API__CORE__V1__POD_CERTIFICATE_PROJECTION__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__core__v1__pod_certificate_projection__descriptor) \
+    , NULL, NULL, 0, 0, NULL, NULL, NULL, 0,NULL }
+
+
 /*
  * One observation about the state of a Pod.
  */
@@ -4436,10 +4699,15 @@ struct  K8s__Io__Api__Core__V1__PodCondition
    * A sentence, for people, on why the condition has its status.
    */
   char *message;
+  /*
+   * The generation of the pod that this condition describes.
+   */
+  protobuf_c_boolean has_observedgeneration;
+  int64_t observedgeneration;
 };
 #define K8S__IO__API__CORE__V1__POD_CONDITION__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__core__v1__pod_condition__descriptor) \
-    , NULL, NULL, NULL, NULL, NULL, NULL }
+    , NULL, NULL, NULL, NULL, NULL, NULL, 0, 0 }
 
 
 /*
@@ -4528,6 +4796,27 @@ struct  K8s__Io__Api__Core__V1__PodExecOptions
 #define K8S__IO__API__CORE__V1__POD_EXEC_OPTIONS__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__core__v1__pod_exec_options__descriptor) \
     , 0, 0, 0, 0, 0, 0, 0, 0, NULL, 0,NULL }
+
+
+/*
+ * The ResourceClaim that provides a pod's extended resources.
+ */
+struct  K8s__Io__Api__Core__V1__PodExtendedResourceClaimStatus
+{
+  ProtobufCMessage base;
+  /*
+   * The claim's request for each container and resource.
+   */
+  size_t n_requestmappings;
+  K8s__Io__Api__Core__V1__ContainerExtendedResourceRequest **requestmappings;
+  /*
+   * The name of the claim, in the pod's namespace.
+   */
+  char *resourceclaimname;
+};
+#define K8S__IO__API__CORE__V1__POD_EXTENDED_RESOURCE_CLAIM_STATUS__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__core__v1__pod_extended_resource_claim_status__descriptor) \
+    , 0,NULL, NULL }
 
 
 /*
@@ -4715,6 +5004,22 @@ struct  K8s__Io__Api__Core__V1__PodSchedulingGate
 };
 #define K8S__IO__API__CORE__V1__POD_SCHEDULING_GATE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__core__v1__pod_scheduling_gate__descriptor) \
+    , NULL }
+
+
+/*
+ * A reference to a group of pods that are scheduled together.
+ */
+struct  K8s__Io__Api__Core__V1__PodSchedulingGroup
+{
+  ProtobufCMessage base;
+  /*
+   * The name of a PodGroup in the pod's namespace.
+   */
+  char *podgroupname;
+};
+#define K8S__IO__API__CORE__V1__POD_SCHEDULING_GROUP__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__core__v1__pod_scheduling_group__descriptor) \
     , NULL }
 
 
@@ -5014,10 +5319,30 @@ struct  K8s__Io__Api__Core__V1__PodSpec
    * Requests and limits of the pod as a whole. Needs the feature PodLevelResources.
    */
   K8s__Io__Api__Core__V1__ResourceRequirements *resources;
+  /*
+   * The host name that the containers see, of at most 64 bytes. It does not change the pod's DNS records, and excludes
+   * `hostNetwork` and `setHostnameAsFQDN`.
+   */
+  char *hostnameoverride;
+  /*
+   * The group of pods with which this one is scheduled.
+   */
+  K8s__Io__Api__Core__V1__PodSchedulingGroup *schedulinggroup;
 };
 #define K8S__IO__API__CORE__V1__POD_SPEC__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__core__v1__pod_spec__descriptor) \
-    , 0,NULL, 0,NULL, NULL, 0, 0, 0, 0, NULL, 0,NULL, NULL, NULL, NULL, 0, 0, 0, 0, 0, 0, NULL, 0,NULL, NULL, NULL, NULL, NULL, 0,NULL, 0, 0, 0,NULL, 0,NULL, NULL, 0, 0, NULL, 0, 0, 0,NULL, NULL, 0, 0, NULL, 0,NULL, 0,NULL, 0,NULL, 0, 0, NULL, 0, 0, 0,NULL, 0,NULL, NULL }
+    , 0,NULL, 0,NULL, NULL, 0, 0, 0, 0, NULL, 0,NULL, NULL, NULL, NULL, 0, 0, 0, 0, 0, 0, NULL, 0,NULL, NULL, NULL, NULL, NULL, 0,NULL, 0, 0, 0,NULL, 0,NULL, NULL, 0, 0, NULL, 0, 0, 0,NULL, NULL, 0, 0, NULL, 0,NULL, 0,NULL, 0,NULL, 0, 0, NULL, 0, 0, 0,NULL, 0,NULL, NULL, NULL, NULL }
+
+
+struct  K8s__Io__Api__Core__V1__PodStatus__AllocatedResourcesEntry
+{
+  ProtobufCMessage base;
+  char *key;
+  K8s__Io__Apimachinery__Pkg__Api__Resource__Quantity *value;
+};
+#define K8S__IO__API__CORE__V1__POD_STATUS__ALLOCATED_RESOURCES_ENTRY__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__core__v1__pod_status__allocated_resources_entry__descriptor) \
+    , NULL, NULL }
 
 
 /*
@@ -5098,10 +5423,33 @@ struct  K8s__Io__Api__Core__V1__PodStatus
    */
   size_t n_hostips;
   K8s__Io__Api__Core__V1__HostIP **hostips;
+  /*
+   * The generation of the pod that this status describes.
+   */
+  protobuf_c_boolean has_observedgeneration;
+  int64_t observedgeneration;
+  /*
+   * The ResourceClaim that the scheduler made for extended resources that DRA provides.
+   */
+  K8s__Io__Api__Core__V1__PodExtendedResourceClaimStatus *extendedresourceclaimstatus;
+  /*
+   * The requests that the node has set aside for the whole pod.
+   */
+  size_t n_allocatedresources;
+  K8s__Io__Api__Core__V1__PodStatus__AllocatedResourcesEntry **allocatedresources;
+  /*
+   * The requests and limits that are in force for the whole pod.
+   */
+  K8s__Io__Api__Core__V1__ResourceRequirements *resources;
+  /*
+   * The node's own resources, such as CPU, that the pod got through ResourceClaims.
+   */
+  size_t n_nodeallocatableresourceclaimstatuses;
+  K8s__Io__Api__Core__V1__NodeAllocatableResourceClaimStatus **nodeallocatableresourceclaimstatuses;
 };
 #define K8S__IO__API__CORE__V1__POD_STATUS__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__core__v1__pod_status__descriptor) \
-    , NULL, 0,NULL, NULL, NULL, NULL, NULL, NULL, 0,NULL, NULL, 0,NULL, NULL, 0,NULL, 0,NULL, NULL, 0,NULL, 0,NULL }
+    , NULL, 0,NULL, NULL, NULL, NULL, NULL, NULL, 0,NULL, NULL, 0,NULL, NULL, 0,NULL, 0,NULL, NULL, 0,NULL, 0,NULL, 0, 0, NULL, 0,NULL, NULL, 0,NULL }
 
 
 struct  K8s__Io__Api__Core__V1__PodStatusResult
@@ -5741,10 +6089,14 @@ struct  K8s__Io__Api__Core__V1__ResourceHealth
    * Healthy, Unhealthy or Unknown.
    */
   char *health;
+  /*
+   * The driver's explanation of the health.
+   */
+  char *message;
 };
 #define K8S__IO__API__CORE__V1__RESOURCE_HEALTH__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__core__v1__resource_health__descriptor) \
-    , NULL, NULL }
+    , NULL, NULL, NULL }
 
 
 /*
@@ -7184,10 +7536,14 @@ struct  K8s__Io__Api__Core__V1__VolumeMountStatus
    * Whether mounts below are read-only too.
    */
   char *recursivereadonly;
+  /*
+   * Details that depend on the type of the volume.
+   */
+  K8s__Io__Api__Core__V1__VolumeStatus *volumestatus;
 };
 #define K8S__IO__API__CORE__V1__VOLUME_MOUNT_STATUS__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__core__v1__volume_mount_status__descriptor) \
-    , NULL, NULL, 0, 0, NULL }
+    , NULL, NULL, 0, 0, NULL, NULL }
 
 
 /*
@@ -7232,10 +7588,14 @@ struct  K8s__Io__Api__Core__V1__VolumeProjection
    * Certificates of ClusterTrustBundle objects.
    */
   K8s__Io__Api__Core__V1__ClusterTrustBundleProjection *clustertrustbundle;
+  /*
+   * A private key and a certificate for the pod, which the kubelet renews.
+   */
+  K8s__Io__Api__Core__V1__PodCertificateProjection *podcertificate;
 };
 #define K8S__IO__API__CORE__V1__VOLUME_PROJECTION__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__core__v1__volume_projection__descriptor) \
-    , NULL, NULL, NULL, NULL, NULL }
+    , NULL, NULL, NULL, NULL, NULL, NULL }
 
 
 struct  K8s__Io__Api__Core__V1__VolumeResourceRequirements__LimitsEntry
@@ -7412,6 +7772,22 @@ struct  K8s__Io__Api__Core__V1__VolumeSource
 #define K8S__IO__API__CORE__V1__VOLUME_SOURCE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__core__v1__volume_source__descriptor) \
     , NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL }
+
+
+/*
+ * The state of a mounted volume, by its type.
+ */
+struct  K8s__Io__Api__Core__V1__VolumeStatus
+{
+  ProtobufCMessage base;
+  /*
+   * Set for an image volume.
+   */
+  K8s__Io__Api__Core__V1__ImageVolumeStatus *image;
+};
+#define K8S__IO__API__CORE__V1__VOLUME_STATUS__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__core__v1__volume_status__descriptor) \
+    , NULL }
 
 
 /*
@@ -8056,6 +8432,25 @@ K8s__Io__Api__Core__V1__Container *
 void   k8s__io__api__core__v1__container__free_unpacked
                      (K8s__Io__Api__Core__V1__Container *message,
                       ProtobufCAllocator *allocator);
+/* K8s__Io__Api__Core__V1__ContainerExtendedResourceRequest methods */
+void   k8s__io__api__core__v1__container_extended_resource_request__init
+                     (K8s__Io__Api__Core__V1__ContainerExtendedResourceRequest         *message);
+size_t k8s__io__api__core__v1__container_extended_resource_request__get_packed_size
+                     (const K8s__Io__Api__Core__V1__ContainerExtendedResourceRequest   *message);
+size_t k8s__io__api__core__v1__container_extended_resource_request__pack
+                     (const K8s__Io__Api__Core__V1__ContainerExtendedResourceRequest   *message,
+                      uint8_t             *out);
+size_t k8s__io__api__core__v1__container_extended_resource_request__pack_to_buffer
+                     (const K8s__Io__Api__Core__V1__ContainerExtendedResourceRequest   *message,
+                      ProtobufCBuffer     *buffer);
+K8s__Io__Api__Core__V1__ContainerExtendedResourceRequest *
+       k8s__io__api__core__v1__container_extended_resource_request__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   k8s__io__api__core__v1__container_extended_resource_request__free_unpacked
+                     (K8s__Io__Api__Core__V1__ContainerExtendedResourceRequest *message,
+                      ProtobufCAllocator *allocator);
 /* K8s__Io__Api__Core__V1__ContainerImage methods */
 void   k8s__io__api__core__v1__container_image__init
                      (K8s__Io__Api__Core__V1__ContainerImage         *message);
@@ -8112,6 +8507,44 @@ K8s__Io__Api__Core__V1__ContainerResizePolicy *
                       const uint8_t       *data);
 void   k8s__io__api__core__v1__container_resize_policy__free_unpacked
                      (K8s__Io__Api__Core__V1__ContainerResizePolicy *message,
+                      ProtobufCAllocator *allocator);
+/* K8s__Io__Api__Core__V1__ContainerRestartRule methods */
+void   k8s__io__api__core__v1__container_restart_rule__init
+                     (K8s__Io__Api__Core__V1__ContainerRestartRule         *message);
+size_t k8s__io__api__core__v1__container_restart_rule__get_packed_size
+                     (const K8s__Io__Api__Core__V1__ContainerRestartRule   *message);
+size_t k8s__io__api__core__v1__container_restart_rule__pack
+                     (const K8s__Io__Api__Core__V1__ContainerRestartRule   *message,
+                      uint8_t             *out);
+size_t k8s__io__api__core__v1__container_restart_rule__pack_to_buffer
+                     (const K8s__Io__Api__Core__V1__ContainerRestartRule   *message,
+                      ProtobufCBuffer     *buffer);
+K8s__Io__Api__Core__V1__ContainerRestartRule *
+       k8s__io__api__core__v1__container_restart_rule__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   k8s__io__api__core__v1__container_restart_rule__free_unpacked
+                     (K8s__Io__Api__Core__V1__ContainerRestartRule *message,
+                      ProtobufCAllocator *allocator);
+/* K8s__Io__Api__Core__V1__ContainerRestartRuleOnExitCodes methods */
+void   k8s__io__api__core__v1__container_restart_rule_on_exit_codes__init
+                     (K8s__Io__Api__Core__V1__ContainerRestartRuleOnExitCodes         *message);
+size_t k8s__io__api__core__v1__container_restart_rule_on_exit_codes__get_packed_size
+                     (const K8s__Io__Api__Core__V1__ContainerRestartRuleOnExitCodes   *message);
+size_t k8s__io__api__core__v1__container_restart_rule_on_exit_codes__pack
+                     (const K8s__Io__Api__Core__V1__ContainerRestartRuleOnExitCodes   *message,
+                      uint8_t             *out);
+size_t k8s__io__api__core__v1__container_restart_rule_on_exit_codes__pack_to_buffer
+                     (const K8s__Io__Api__Core__V1__ContainerRestartRuleOnExitCodes   *message,
+                      ProtobufCBuffer     *buffer);
+K8s__Io__Api__Core__V1__ContainerRestartRuleOnExitCodes *
+       k8s__io__api__core__v1__container_restart_rule_on_exit_codes__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   k8s__io__api__core__v1__container_restart_rule_on_exit_codes__free_unpacked
+                     (K8s__Io__Api__Core__V1__ContainerRestartRuleOnExitCodes *message,
                       ProtobufCAllocator *allocator);
 /* K8s__Io__Api__Core__V1__ContainerState methods */
 void   k8s__io__api__core__v1__container_state__init
@@ -8648,6 +9081,25 @@ K8s__Io__Api__Core__V1__FCVolumeSource *
 void   k8s__io__api__core__v1__fcvolume_source__free_unpacked
                      (K8s__Io__Api__Core__V1__FCVolumeSource *message,
                       ProtobufCAllocator *allocator);
+/* K8s__Io__Api__Core__V1__FileKeySelector methods */
+void   k8s__io__api__core__v1__file_key_selector__init
+                     (K8s__Io__Api__Core__V1__FileKeySelector         *message);
+size_t k8s__io__api__core__v1__file_key_selector__get_packed_size
+                     (const K8s__Io__Api__Core__V1__FileKeySelector   *message);
+size_t k8s__io__api__core__v1__file_key_selector__pack
+                     (const K8s__Io__Api__Core__V1__FileKeySelector   *message,
+                      uint8_t             *out);
+size_t k8s__io__api__core__v1__file_key_selector__pack_to_buffer
+                     (const K8s__Io__Api__Core__V1__FileKeySelector   *message,
+                      ProtobufCBuffer     *buffer);
+K8s__Io__Api__Core__V1__FileKeySelector *
+       k8s__io__api__core__v1__file_key_selector__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   k8s__io__api__core__v1__file_key_selector__free_unpacked
+                     (K8s__Io__Api__Core__V1__FileKeySelector *message,
+                      ProtobufCAllocator *allocator);
 /* K8s__Io__Api__Core__V1__FlexPersistentVolumeSource__OptionsEntry methods */
 void   k8s__io__api__core__v1__flex_persistent_volume_source__options_entry__init
                      (K8s__Io__Api__Core__V1__FlexPersistentVolumeSource__OptionsEntry         *message);
@@ -8957,6 +9409,25 @@ K8s__Io__Api__Core__V1__ImageVolumeSource *
                       const uint8_t       *data);
 void   k8s__io__api__core__v1__image_volume_source__free_unpacked
                      (K8s__Io__Api__Core__V1__ImageVolumeSource *message,
+                      ProtobufCAllocator *allocator);
+/* K8s__Io__Api__Core__V1__ImageVolumeStatus methods */
+void   k8s__io__api__core__v1__image_volume_status__init
+                     (K8s__Io__Api__Core__V1__ImageVolumeStatus         *message);
+size_t k8s__io__api__core__v1__image_volume_status__get_packed_size
+                     (const K8s__Io__Api__Core__V1__ImageVolumeStatus   *message);
+size_t k8s__io__api__core__v1__image_volume_status__pack
+                     (const K8s__Io__Api__Core__V1__ImageVolumeStatus   *message,
+                      uint8_t             *out);
+size_t k8s__io__api__core__v1__image_volume_status__pack_to_buffer
+                     (const K8s__Io__Api__Core__V1__ImageVolumeStatus   *message,
+                      ProtobufCBuffer     *buffer);
+K8s__Io__Api__Core__V1__ImageVolumeStatus *
+       k8s__io__api__core__v1__image_volume_status__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   k8s__io__api__core__v1__image_volume_status__free_unpacked
+                     (K8s__Io__Api__Core__V1__ImageVolumeStatus *message,
                       ProtobufCAllocator *allocator);
 /* K8s__Io__Api__Core__V1__KeyToPath methods */
 void   k8s__io__api__core__v1__key_to_path__init
@@ -9410,6 +9881,28 @@ K8s__Io__Api__Core__V1__NodeAffinity *
 void   k8s__io__api__core__v1__node_affinity__free_unpacked
                      (K8s__Io__Api__Core__V1__NodeAffinity *message,
                       ProtobufCAllocator *allocator);
+/* K8s__Io__Api__Core__V1__NodeAllocatableResourceClaimStatus__ResourcesEntry methods */
+void   k8s__io__api__core__v1__node_allocatable_resource_claim_status__resources_entry__init
+                     (K8s__Io__Api__Core__V1__NodeAllocatableResourceClaimStatus__ResourcesEntry         *message);
+/* K8s__Io__Api__Core__V1__NodeAllocatableResourceClaimStatus methods */
+void   k8s__io__api__core__v1__node_allocatable_resource_claim_status__init
+                     (K8s__Io__Api__Core__V1__NodeAllocatableResourceClaimStatus         *message);
+size_t k8s__io__api__core__v1__node_allocatable_resource_claim_status__get_packed_size
+                     (const K8s__Io__Api__Core__V1__NodeAllocatableResourceClaimStatus   *message);
+size_t k8s__io__api__core__v1__node_allocatable_resource_claim_status__pack
+                     (const K8s__Io__Api__Core__V1__NodeAllocatableResourceClaimStatus   *message,
+                      uint8_t             *out);
+size_t k8s__io__api__core__v1__node_allocatable_resource_claim_status__pack_to_buffer
+                     (const K8s__Io__Api__Core__V1__NodeAllocatableResourceClaimStatus   *message,
+                      ProtobufCBuffer     *buffer);
+K8s__Io__Api__Core__V1__NodeAllocatableResourceClaimStatus *
+       k8s__io__api__core__v1__node_allocatable_resource_claim_status__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   k8s__io__api__core__v1__node_allocatable_resource_claim_status__free_unpacked
+                     (K8s__Io__Api__Core__V1__NodeAllocatableResourceClaimStatus *message,
+                      ProtobufCAllocator *allocator);
 /* K8s__Io__Api__Core__V1__NodeCondition methods */
 void   k8s__io__api__core__v1__node_condition__init
                      (K8s__Io__Api__Core__V1__NodeCondition         *message);
@@ -9681,6 +10174,25 @@ K8s__Io__Api__Core__V1__NodeStatus *
                       const uint8_t       *data);
 void   k8s__io__api__core__v1__node_status__free_unpacked
                      (K8s__Io__Api__Core__V1__NodeStatus *message,
+                      ProtobufCAllocator *allocator);
+/* K8s__Io__Api__Core__V1__NodeSwapStatus methods */
+void   k8s__io__api__core__v1__node_swap_status__init
+                     (K8s__Io__Api__Core__V1__NodeSwapStatus         *message);
+size_t k8s__io__api__core__v1__node_swap_status__get_packed_size
+                     (const K8s__Io__Api__Core__V1__NodeSwapStatus   *message);
+size_t k8s__io__api__core__v1__node_swap_status__pack
+                     (const K8s__Io__Api__Core__V1__NodeSwapStatus   *message,
+                      uint8_t             *out);
+size_t k8s__io__api__core__v1__node_swap_status__pack_to_buffer
+                     (const K8s__Io__Api__Core__V1__NodeSwapStatus   *message,
+                      ProtobufCBuffer     *buffer);
+K8s__Io__Api__Core__V1__NodeSwapStatus *
+       k8s__io__api__core__v1__node_swap_status__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   k8s__io__api__core__v1__node_swap_status__free_unpacked
+                     (K8s__Io__Api__Core__V1__NodeSwapStatus *message,
                       ProtobufCAllocator *allocator);
 /* K8s__Io__Api__Core__V1__NodeSystemInfo methods */
 void   k8s__io__api__core__v1__node_system_info__init
@@ -10093,6 +10605,28 @@ K8s__Io__Api__Core__V1__PodAttachOptions *
 void   k8s__io__api__core__v1__pod_attach_options__free_unpacked
                      (K8s__Io__Api__Core__V1__PodAttachOptions *message,
                       ProtobufCAllocator *allocator);
+/* K8s__Io__Api__Core__V1__PodCertificateProjection__UserAnnotationsEntry methods */
+void   k8s__io__api__core__v1__pod_certificate_projection__user_annotations_entry__init
+                     (K8s__Io__Api__Core__V1__PodCertificateProjection__UserAnnotationsEntry         *message);
+/* K8s__Io__Api__Core__V1__PodCertificateProjection methods */
+void   k8s__io__api__core__v1__pod_certificate_projection__init
+                     (K8s__Io__Api__Core__V1__PodCertificateProjection         *message);
+size_t k8s__io__api__core__v1__pod_certificate_projection__get_packed_size
+                     (const K8s__Io__Api__Core__V1__PodCertificateProjection   *message);
+size_t k8s__io__api__core__v1__pod_certificate_projection__pack
+                     (const K8s__Io__Api__Core__V1__PodCertificateProjection   *message,
+                      uint8_t             *out);
+size_t k8s__io__api__core__v1__pod_certificate_projection__pack_to_buffer
+                     (const K8s__Io__Api__Core__V1__PodCertificateProjection   *message,
+                      ProtobufCBuffer     *buffer);
+K8s__Io__Api__Core__V1__PodCertificateProjection *
+       k8s__io__api__core__v1__pod_certificate_projection__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   k8s__io__api__core__v1__pod_certificate_projection__free_unpacked
+                     (K8s__Io__Api__Core__V1__PodCertificateProjection *message,
+                      ProtobufCAllocator *allocator);
 /* K8s__Io__Api__Core__V1__PodCondition methods */
 void   k8s__io__api__core__v1__pod_condition__init
                      (K8s__Io__Api__Core__V1__PodCondition         *message);
@@ -10168,6 +10702,25 @@ K8s__Io__Api__Core__V1__PodExecOptions *
                       const uint8_t       *data);
 void   k8s__io__api__core__v1__pod_exec_options__free_unpacked
                      (K8s__Io__Api__Core__V1__PodExecOptions *message,
+                      ProtobufCAllocator *allocator);
+/* K8s__Io__Api__Core__V1__PodExtendedResourceClaimStatus methods */
+void   k8s__io__api__core__v1__pod_extended_resource_claim_status__init
+                     (K8s__Io__Api__Core__V1__PodExtendedResourceClaimStatus         *message);
+size_t k8s__io__api__core__v1__pod_extended_resource_claim_status__get_packed_size
+                     (const K8s__Io__Api__Core__V1__PodExtendedResourceClaimStatus   *message);
+size_t k8s__io__api__core__v1__pod_extended_resource_claim_status__pack
+                     (const K8s__Io__Api__Core__V1__PodExtendedResourceClaimStatus   *message,
+                      uint8_t             *out);
+size_t k8s__io__api__core__v1__pod_extended_resource_claim_status__pack_to_buffer
+                     (const K8s__Io__Api__Core__V1__PodExtendedResourceClaimStatus   *message,
+                      ProtobufCBuffer     *buffer);
+K8s__Io__Api__Core__V1__PodExtendedResourceClaimStatus *
+       k8s__io__api__core__v1__pod_extended_resource_claim_status__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   k8s__io__api__core__v1__pod_extended_resource_claim_status__free_unpacked
+                     (K8s__Io__Api__Core__V1__PodExtendedResourceClaimStatus *message,
                       ProtobufCAllocator *allocator);
 /* K8s__Io__Api__Core__V1__PodIP methods */
 void   k8s__io__api__core__v1__pod_ip__init
@@ -10359,6 +10912,25 @@ K8s__Io__Api__Core__V1__PodSchedulingGate *
 void   k8s__io__api__core__v1__pod_scheduling_gate__free_unpacked
                      (K8s__Io__Api__Core__V1__PodSchedulingGate *message,
                       ProtobufCAllocator *allocator);
+/* K8s__Io__Api__Core__V1__PodSchedulingGroup methods */
+void   k8s__io__api__core__v1__pod_scheduling_group__init
+                     (K8s__Io__Api__Core__V1__PodSchedulingGroup         *message);
+size_t k8s__io__api__core__v1__pod_scheduling_group__get_packed_size
+                     (const K8s__Io__Api__Core__V1__PodSchedulingGroup   *message);
+size_t k8s__io__api__core__v1__pod_scheduling_group__pack
+                     (const K8s__Io__Api__Core__V1__PodSchedulingGroup   *message,
+                      uint8_t             *out);
+size_t k8s__io__api__core__v1__pod_scheduling_group__pack_to_buffer
+                     (const K8s__Io__Api__Core__V1__PodSchedulingGroup   *message,
+                      ProtobufCBuffer     *buffer);
+K8s__Io__Api__Core__V1__PodSchedulingGroup *
+       k8s__io__api__core__v1__pod_scheduling_group__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   k8s__io__api__core__v1__pod_scheduling_group__free_unpacked
+                     (K8s__Io__Api__Core__V1__PodSchedulingGroup *message,
+                      ProtobufCAllocator *allocator);
 /* K8s__Io__Api__Core__V1__PodSecurityContext methods */
 void   k8s__io__api__core__v1__pod_security_context__init
                      (K8s__Io__Api__Core__V1__PodSecurityContext         *message);
@@ -10422,6 +10994,9 @@ K8s__Io__Api__Core__V1__PodSpec *
 void   k8s__io__api__core__v1__pod_spec__free_unpacked
                      (K8s__Io__Api__Core__V1__PodSpec *message,
                       ProtobufCAllocator *allocator);
+/* K8s__Io__Api__Core__V1__PodStatus__AllocatedResourcesEntry methods */
+void   k8s__io__api__core__v1__pod_status__allocated_resources_entry__init
+                     (K8s__Io__Api__Core__V1__PodStatus__AllocatedResourcesEntry         *message);
 /* K8s__Io__Api__Core__V1__PodStatus methods */
 void   k8s__io__api__core__v1__pod_status__init
                      (K8s__Io__Api__Core__V1__PodStatus         *message);
@@ -11899,6 +12474,25 @@ K8s__Io__Api__Core__V1__VolumeSource *
 void   k8s__io__api__core__v1__volume_source__free_unpacked
                      (K8s__Io__Api__Core__V1__VolumeSource *message,
                       ProtobufCAllocator *allocator);
+/* K8s__Io__Api__Core__V1__VolumeStatus methods */
+void   k8s__io__api__core__v1__volume_status__init
+                     (K8s__Io__Api__Core__V1__VolumeStatus         *message);
+size_t k8s__io__api__core__v1__volume_status__get_packed_size
+                     (const K8s__Io__Api__Core__V1__VolumeStatus   *message);
+size_t k8s__io__api__core__v1__volume_status__pack
+                     (const K8s__Io__Api__Core__V1__VolumeStatus   *message,
+                      uint8_t             *out);
+size_t k8s__io__api__core__v1__volume_status__pack_to_buffer
+                     (const K8s__Io__Api__Core__V1__VolumeStatus   *message,
+                      ProtobufCBuffer     *buffer);
+K8s__Io__Api__Core__V1__VolumeStatus *
+       k8s__io__api__core__v1__volume_status__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   k8s__io__api__core__v1__volume_status__free_unpacked
+                     (K8s__Io__Api__Core__V1__VolumeStatus *message,
+                      ProtobufCAllocator *allocator);
 /* K8s__Io__Api__Core__V1__VsphereVirtualDiskVolumeSource methods */
 void   k8s__io__api__core__v1__vsphere_virtual_disk_volume_source__init
                      (K8s__Io__Api__Core__V1__VsphereVirtualDiskVolumeSource         *message);
@@ -12057,6 +12651,9 @@ typedef void (*K8s__Io__Api__Core__V1__ConfigMapVolumeSource_Closure)
 typedef void (*K8s__Io__Api__Core__V1__Container_Closure)
                  (const K8s__Io__Api__Core__V1__Container *message,
                   void *closure_data);
+typedef void (*K8s__Io__Api__Core__V1__ContainerExtendedResourceRequest_Closure)
+                 (const K8s__Io__Api__Core__V1__ContainerExtendedResourceRequest *message,
+                  void *closure_data);
 typedef void (*K8s__Io__Api__Core__V1__ContainerImage_Closure)
                  (const K8s__Io__Api__Core__V1__ContainerImage *message,
                   void *closure_data);
@@ -12065,6 +12662,12 @@ typedef void (*K8s__Io__Api__Core__V1__ContainerPort_Closure)
                   void *closure_data);
 typedef void (*K8s__Io__Api__Core__V1__ContainerResizePolicy_Closure)
                  (const K8s__Io__Api__Core__V1__ContainerResizePolicy *message,
+                  void *closure_data);
+typedef void (*K8s__Io__Api__Core__V1__ContainerRestartRule_Closure)
+                 (const K8s__Io__Api__Core__V1__ContainerRestartRule *message,
+                  void *closure_data);
+typedef void (*K8s__Io__Api__Core__V1__ContainerRestartRuleOnExitCodes_Closure)
+                 (const K8s__Io__Api__Core__V1__ContainerRestartRuleOnExitCodes *message,
                   void *closure_data);
 typedef void (*K8s__Io__Api__Core__V1__ContainerState_Closure)
                  (const K8s__Io__Api__Core__V1__ContainerState *message,
@@ -12153,6 +12756,9 @@ typedef void (*K8s__Io__Api__Core__V1__ExecAction_Closure)
 typedef void (*K8s__Io__Api__Core__V1__FCVolumeSource_Closure)
                  (const K8s__Io__Api__Core__V1__FCVolumeSource *message,
                   void *closure_data);
+typedef void (*K8s__Io__Api__Core__V1__FileKeySelector_Closure)
+                 (const K8s__Io__Api__Core__V1__FileKeySelector *message,
+                  void *closure_data);
 typedef void (*K8s__Io__Api__Core__V1__FlexPersistentVolumeSource__OptionsEntry_Closure)
                  (const K8s__Io__Api__Core__V1__FlexPersistentVolumeSource__OptionsEntry *message,
                   void *closure_data);
@@ -12206,6 +12812,9 @@ typedef void (*K8s__Io__Api__Core__V1__ISCSIVolumeSource_Closure)
                   void *closure_data);
 typedef void (*K8s__Io__Api__Core__V1__ImageVolumeSource_Closure)
                  (const K8s__Io__Api__Core__V1__ImageVolumeSource *message,
+                  void *closure_data);
+typedef void (*K8s__Io__Api__Core__V1__ImageVolumeStatus_Closure)
+                 (const K8s__Io__Api__Core__V1__ImageVolumeStatus *message,
                   void *closure_data);
 typedef void (*K8s__Io__Api__Core__V1__KeyToPath_Closure)
                  (const K8s__Io__Api__Core__V1__KeyToPath *message,
@@ -12291,6 +12900,12 @@ typedef void (*K8s__Io__Api__Core__V1__NodeAddress_Closure)
 typedef void (*K8s__Io__Api__Core__V1__NodeAffinity_Closure)
                  (const K8s__Io__Api__Core__V1__NodeAffinity *message,
                   void *closure_data);
+typedef void (*K8s__Io__Api__Core__V1__NodeAllocatableResourceClaimStatus__ResourcesEntry_Closure)
+                 (const K8s__Io__Api__Core__V1__NodeAllocatableResourceClaimStatus__ResourcesEntry *message,
+                  void *closure_data);
+typedef void (*K8s__Io__Api__Core__V1__NodeAllocatableResourceClaimStatus_Closure)
+                 (const K8s__Io__Api__Core__V1__NodeAllocatableResourceClaimStatus *message,
+                  void *closure_data);
 typedef void (*K8s__Io__Api__Core__V1__NodeCondition_Closure)
                  (const K8s__Io__Api__Core__V1__NodeCondition *message,
                   void *closure_data);
@@ -12338,6 +12953,9 @@ typedef void (*K8s__Io__Api__Core__V1__NodeStatus__AllocatableEntry_Closure)
                   void *closure_data);
 typedef void (*K8s__Io__Api__Core__V1__NodeStatus_Closure)
                  (const K8s__Io__Api__Core__V1__NodeStatus *message,
+                  void *closure_data);
+typedef void (*K8s__Io__Api__Core__V1__NodeSwapStatus_Closure)
+                 (const K8s__Io__Api__Core__V1__NodeSwapStatus *message,
                   void *closure_data);
 typedef void (*K8s__Io__Api__Core__V1__NodeSystemInfo_Closure)
                  (const K8s__Io__Api__Core__V1__NodeSystemInfo *message,
@@ -12414,6 +13032,12 @@ typedef void (*K8s__Io__Api__Core__V1__PodAntiAffinity_Closure)
 typedef void (*K8s__Io__Api__Core__V1__PodAttachOptions_Closure)
                  (const K8s__Io__Api__Core__V1__PodAttachOptions *message,
                   void *closure_data);
+typedef void (*K8s__Io__Api__Core__V1__PodCertificateProjection__UserAnnotationsEntry_Closure)
+                 (const K8s__Io__Api__Core__V1__PodCertificateProjection__UserAnnotationsEntry *message,
+                  void *closure_data);
+typedef void (*K8s__Io__Api__Core__V1__PodCertificateProjection_Closure)
+                 (const K8s__Io__Api__Core__V1__PodCertificateProjection *message,
+                  void *closure_data);
 typedef void (*K8s__Io__Api__Core__V1__PodCondition_Closure)
                  (const K8s__Io__Api__Core__V1__PodCondition *message,
                   void *closure_data);
@@ -12425,6 +13049,9 @@ typedef void (*K8s__Io__Api__Core__V1__PodDNSConfigOption_Closure)
                   void *closure_data);
 typedef void (*K8s__Io__Api__Core__V1__PodExecOptions_Closure)
                  (const K8s__Io__Api__Core__V1__PodExecOptions *message,
+                  void *closure_data);
+typedef void (*K8s__Io__Api__Core__V1__PodExtendedResourceClaimStatus_Closure)
+                 (const K8s__Io__Api__Core__V1__PodExtendedResourceClaimStatus *message,
                   void *closure_data);
 typedef void (*K8s__Io__Api__Core__V1__PodIP_Closure)
                  (const K8s__Io__Api__Core__V1__PodIP *message,
@@ -12456,6 +13083,9 @@ typedef void (*K8s__Io__Api__Core__V1__PodResourceClaimStatus_Closure)
 typedef void (*K8s__Io__Api__Core__V1__PodSchedulingGate_Closure)
                  (const K8s__Io__Api__Core__V1__PodSchedulingGate *message,
                   void *closure_data);
+typedef void (*K8s__Io__Api__Core__V1__PodSchedulingGroup_Closure)
+                 (const K8s__Io__Api__Core__V1__PodSchedulingGroup *message,
+                  void *closure_data);
 typedef void (*K8s__Io__Api__Core__V1__PodSecurityContext_Closure)
                  (const K8s__Io__Api__Core__V1__PodSecurityContext *message,
                   void *closure_data);
@@ -12470,6 +13100,9 @@ typedef void (*K8s__Io__Api__Core__V1__PodSpec__OverheadEntry_Closure)
                   void *closure_data);
 typedef void (*K8s__Io__Api__Core__V1__PodSpec_Closure)
                  (const K8s__Io__Api__Core__V1__PodSpec *message,
+                  void *closure_data);
+typedef void (*K8s__Io__Api__Core__V1__PodStatus__AllocatedResourcesEntry_Closure)
+                 (const K8s__Io__Api__Core__V1__PodStatus__AllocatedResourcesEntry *message,
                   void *closure_data);
 typedef void (*K8s__Io__Api__Core__V1__PodStatus_Closure)
                  (const K8s__Io__Api__Core__V1__PodStatus *message,
@@ -12732,6 +13365,9 @@ typedef void (*K8s__Io__Api__Core__V1__VolumeResourceRequirements_Closure)
 typedef void (*K8s__Io__Api__Core__V1__VolumeSource_Closure)
                  (const K8s__Io__Api__Core__V1__VolumeSource *message,
                   void *closure_data);
+typedef void (*K8s__Io__Api__Core__V1__VolumeStatus_Closure)
+                 (const K8s__Io__Api__Core__V1__VolumeStatus *message,
+                  void *closure_data);
 typedef void (*K8s__Io__Api__Core__V1__VsphereVirtualDiskVolumeSource_Closure)
                  (const K8s__Io__Api__Core__V1__VsphereVirtualDiskVolumeSource *message,
                   void *closure_data);
@@ -12780,9 +13416,12 @@ extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__config_map_node_
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__config_map_projection__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__config_map_volume_source__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__container__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__container_extended_resource_request__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__container_image__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__container_port__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__container_resize_policy__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__container_restart_rule__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__container_restart_rule_on_exit_codes__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__container_state__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__container_state_running__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__container_state_terminated__descriptor;
@@ -12812,6 +13451,7 @@ extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__event_series__de
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__event_source__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__exec_action__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__fcvolume_source__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__file_key_selector__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__flex_persistent_volume_source__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__flex_persistent_volume_source__options_entry__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__flex_volume_source__descriptor;
@@ -12830,6 +13470,7 @@ extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__host_path_volume
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__iscsipersistent_volume_source__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__iscsivolume_source__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__image_volume_source__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__image_volume_status__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__key_to_path__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__lifecycle__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__lifecycle_handler__descriptor;
@@ -12858,6 +13499,8 @@ extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__namespace_status
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__node__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__node_address__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__node_affinity__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__node_allocatable_resource_claim_status__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__node_allocatable_resource_claim_status__resources_entry__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__node_condition__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__node_config_source__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__node_config_status__descriptor;
@@ -12874,6 +13517,7 @@ extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__node_spec__descr
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__node_status__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__node_status__capacity_entry__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__node_status__allocatable_entry__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__node_swap_status__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__node_system_info__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__object_field_selector__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__object_reference__descriptor;
@@ -12899,10 +13543,13 @@ extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__pod_affinity__de
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__pod_affinity_term__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__pod_anti_affinity__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__pod_attach_options__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__pod_certificate_projection__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__pod_certificate_projection__user_annotations_entry__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__pod_condition__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__pod_dnsconfig__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__pod_dnsconfig_option__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__pod_exec_options__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__pod_extended_resource_claim_status__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__pod_ip__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__pod_list__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__pod_log_options__descriptor;
@@ -12913,12 +13560,14 @@ extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__pod_readiness_ga
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__pod_resource_claim__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__pod_resource_claim_status__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__pod_scheduling_gate__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__pod_scheduling_group__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__pod_security_context__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__pod_signature__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__pod_spec__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__pod_spec__node_selector_entry__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__pod_spec__overhead_entry__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__pod_status__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__pod_status__allocated_resources_entry__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__pod_status_result__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__pod_template__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__pod_template_list__descriptor;
@@ -13005,6 +13654,7 @@ extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__volume_resource_
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__volume_resource_requirements__limits_entry__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__volume_resource_requirements__requests_entry__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__volume_source__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__volume_status__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__vsphere_virtual_disk_volume_source__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__weighted_pod_affinity_term__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__core__v1__windows_security_context_options__descriptor;

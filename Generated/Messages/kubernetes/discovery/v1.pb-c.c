@@ -283,6 +283,51 @@ void   k8s__io__api__discovery__v1__endpoint_slice_list__free_unpacked
   assert(message->base.descriptor == &k8s__io__api__discovery__v1__endpoint_slice_list__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+void   k8s__io__api__discovery__v1__for_node__init
+                     (K8s__Io__Api__Discovery__V1__ForNode         *message)
+{
+  static const K8s__Io__Api__Discovery__V1__ForNode init_value = K8S__IO__API__DISCOVERY__V1__FOR_NODE__INIT;
+  *message = init_value;
+}
+size_t k8s__io__api__discovery__v1__for_node__get_packed_size
+                     (const K8s__Io__Api__Discovery__V1__ForNode *message)
+{
+  assert(message->base.descriptor == &k8s__io__api__discovery__v1__for_node__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t k8s__io__api__discovery__v1__for_node__pack
+                     (const K8s__Io__Api__Discovery__V1__ForNode *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &k8s__io__api__discovery__v1__for_node__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t k8s__io__api__discovery__v1__for_node__pack_to_buffer
+                     (const K8s__Io__Api__Discovery__V1__ForNode *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &k8s__io__api__discovery__v1__for_node__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+K8s__Io__Api__Discovery__V1__ForNode *
+       k8s__io__api__discovery__v1__for_node__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (K8s__Io__Api__Discovery__V1__ForNode *)
+     protobuf_c_message_unpack (&k8s__io__api__discovery__v1__for_node__descriptor,
+                                allocator, len, data);
+}
+void   k8s__io__api__discovery__v1__for_node__free_unpacked
+                     (K8s__Io__Api__Discovery__V1__ForNode *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &k8s__io__api__discovery__v1__for_node__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 void   k8s__io__api__discovery__v1__for_zone__init
                      (K8s__Io__Api__Discovery__V1__ForZone         *message)
 {
@@ -572,7 +617,7 @@ const ProtobufCMessageDescriptor k8s__io__api__discovery__v1__endpoint_condition
   (ProtobufCMessageInit) k8s__io__api__discovery__v1__endpoint_conditions__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor k8s__io__api__discovery__v1__endpoint_hints__field_descriptors[1] =
+static const ProtobufCFieldDescriptor k8s__io__api__discovery__v1__endpoint_hints__field_descriptors[2] =
 {
   {
     "forZones",
@@ -586,14 +631,27 @@ static const ProtobufCFieldDescriptor k8s__io__api__discovery__v1__endpoint_hint
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "forNodes",
+    2,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(K8s__Io__Api__Discovery__V1__EndpointHints, n_fornodes),
+    offsetof(K8s__Io__Api__Discovery__V1__EndpointHints, fornodes),
+    &k8s__io__api__discovery__v1__for_node__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned k8s__io__api__discovery__v1__endpoint_hints__field_indices_by_name[] = {
+  1,   /* field[1] = forNodes */
   0,   /* field[0] = forZones */
 };
 static const ProtobufCIntRange k8s__io__api__discovery__v1__endpoint_hints__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 1 }
+  { 0, 2 }
 };
 const ProtobufCMessageDescriptor k8s__io__api__discovery__v1__endpoint_hints__descriptor =
 {
@@ -603,7 +661,7 @@ const ProtobufCMessageDescriptor k8s__io__api__discovery__v1__endpoint_hints__de
   "K8s__Io__Api__Discovery__V1__EndpointHints",
   "k8s.io.api.discovery.v1",
   sizeof(K8s__Io__Api__Discovery__V1__EndpointHints),
-  1,
+  2,
   k8s__io__api__discovery__v1__endpoint_hints__field_descriptors,
   k8s__io__api__discovery__v1__endpoint_hints__field_indices_by_name,
   1,  k8s__io__api__discovery__v1__endpoint_hints__number_ranges,
@@ -813,6 +871,44 @@ const ProtobufCMessageDescriptor k8s__io__api__discovery__v1__endpoint_slice_lis
   k8s__io__api__discovery__v1__endpoint_slice_list__field_indices_by_name,
   1,  k8s__io__api__discovery__v1__endpoint_slice_list__number_ranges,
   (ProtobufCMessageInit) k8s__io__api__discovery__v1__endpoint_slice_list__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor k8s__io__api__discovery__v1__for_node__field_descriptors[1] =
+{
+  {
+    "name",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Discovery__V1__ForNode, name),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned k8s__io__api__discovery__v1__for_node__field_indices_by_name[] = {
+  0,   /* field[0] = name */
+};
+static const ProtobufCIntRange k8s__io__api__discovery__v1__for_node__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor k8s__io__api__discovery__v1__for_node__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "k8s.io.api.discovery.v1.ForNode",
+  "ForNode",
+  "K8s__Io__Api__Discovery__V1__ForNode",
+  "k8s.io.api.discovery.v1",
+  sizeof(K8s__Io__Api__Discovery__V1__ForNode),
+  1,
+  k8s__io__api__discovery__v1__for_node__field_descriptors,
+  k8s__io__api__discovery__v1__for_node__field_indices_by_name,
+  1,  k8s__io__api__discovery__v1__for_node__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__discovery__v1__for_node__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor k8s__io__api__discovery__v1__for_zone__field_descriptors[1] =

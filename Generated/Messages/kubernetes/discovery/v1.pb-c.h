@@ -25,6 +25,7 @@ typedef struct K8s__Io__Api__Discovery__V1__EndpointHints K8s__Io__Api__Discover
 typedef struct K8s__Io__Api__Discovery__V1__EndpointPort K8s__Io__Api__Discovery__V1__EndpointPort;
 typedef struct K8s__Io__Api__Discovery__V1__EndpointSlice K8s__Io__Api__Discovery__V1__EndpointSlice;
 typedef struct K8s__Io__Api__Discovery__V1__EndpointSliceList K8s__Io__Api__Discovery__V1__EndpointSliceList;
+typedef struct K8s__Io__Api__Discovery__V1__ForNode K8s__Io__Api__Discovery__V1__ForNode;
 typedef struct K8s__Io__Api__Discovery__V1__ForZone K8s__Io__Api__Discovery__V1__ForZone;
 
 
@@ -128,10 +129,15 @@ struct  K8s__Io__Api__Discovery__V1__EndpointHints
    */
   size_t n_forzones;
   K8s__Io__Api__Discovery__V1__ForZone **forzones;
+  /*
+   * The nodes whose traffic should prefer this endpoint. At most 8.
+   */
+  size_t n_fornodes;
+  K8s__Io__Api__Discovery__V1__ForNode **fornodes;
 };
 #define K8S__IO__API__DISCOVERY__V1__ENDPOINT_HINTS__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__discovery__v1__endpoint_hints__descriptor) \
-    , 0,NULL }
+    , 0,NULL, 0,NULL }
 
 
 /*
@@ -212,6 +218,22 @@ struct  K8s__Io__Api__Discovery__V1__EndpointSliceList
 #define K8S__IO__API__DISCOVERY__V1__ENDPOINT_SLICE_LIST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__discovery__v1__endpoint_slice_list__descriptor) \
     , NULL, 0,NULL }
+
+
+/*
+ * A node that should use an endpoint.
+ */
+struct  K8s__Io__Api__Discovery__V1__ForNode
+{
+  ProtobufCMessage base;
+  /*
+   * The node's name.
+   */
+  char *name;
+};
+#define K8S__IO__API__DISCOVERY__V1__FOR_NODE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__discovery__v1__for_node__descriptor) \
+    , NULL }
 
 
 /*
@@ -347,6 +369,25 @@ K8s__Io__Api__Discovery__V1__EndpointSliceList *
 void   k8s__io__api__discovery__v1__endpoint_slice_list__free_unpacked
                      (K8s__Io__Api__Discovery__V1__EndpointSliceList *message,
                       ProtobufCAllocator *allocator);
+/* K8s__Io__Api__Discovery__V1__ForNode methods */
+void   k8s__io__api__discovery__v1__for_node__init
+                     (K8s__Io__Api__Discovery__V1__ForNode         *message);
+size_t k8s__io__api__discovery__v1__for_node__get_packed_size
+                     (const K8s__Io__Api__Discovery__V1__ForNode   *message);
+size_t k8s__io__api__discovery__v1__for_node__pack
+                     (const K8s__Io__Api__Discovery__V1__ForNode   *message,
+                      uint8_t             *out);
+size_t k8s__io__api__discovery__v1__for_node__pack_to_buffer
+                     (const K8s__Io__Api__Discovery__V1__ForNode   *message,
+                      ProtobufCBuffer     *buffer);
+K8s__Io__Api__Discovery__V1__ForNode *
+       k8s__io__api__discovery__v1__for_node__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   k8s__io__api__discovery__v1__for_node__free_unpacked
+                     (K8s__Io__Api__Discovery__V1__ForNode *message,
+                      ProtobufCAllocator *allocator);
 /* K8s__Io__Api__Discovery__V1__ForZone methods */
 void   k8s__io__api__discovery__v1__for_zone__init
                      (K8s__Io__Api__Discovery__V1__ForZone         *message);
@@ -389,6 +430,9 @@ typedef void (*K8s__Io__Api__Discovery__V1__EndpointSlice_Closure)
 typedef void (*K8s__Io__Api__Discovery__V1__EndpointSliceList_Closure)
                  (const K8s__Io__Api__Discovery__V1__EndpointSliceList *message,
                   void *closure_data);
+typedef void (*K8s__Io__Api__Discovery__V1__ForNode_Closure)
+                 (const K8s__Io__Api__Discovery__V1__ForNode *message,
+                  void *closure_data);
 typedef void (*K8s__Io__Api__Discovery__V1__ForZone_Closure)
                  (const K8s__Io__Api__Discovery__V1__ForZone *message,
                   void *closure_data);
@@ -405,6 +449,7 @@ extern const ProtobufCMessageDescriptor k8s__io__api__discovery__v1__endpoint_hi
 extern const ProtobufCMessageDescriptor k8s__io__api__discovery__v1__endpoint_port__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__discovery__v1__endpoint_slice__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__discovery__v1__endpoint_slice_list__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__discovery__v1__for_node__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__discovery__v1__for_zone__descriptor;
 
 PROTOBUF_C__END_DECLS

@@ -1600,6 +1600,51 @@ void   k8s__io__apimachinery__pkg__apis__meta__v1__server_address_by_client_cidr
   assert(message->base.descriptor == &k8s__io__apimachinery__pkg__apis__meta__v1__server_address_by_client_cidr__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+void   k8s__io__apimachinery__pkg__apis__meta__v1__shard_info__init
+                     (K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__ShardInfo         *message)
+{
+  static const K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__ShardInfo init_value = K8S__IO__APIMACHINERY__PKG__APIS__META__V1__SHARD_INFO__INIT;
+  *message = init_value;
+}
+size_t k8s__io__apimachinery__pkg__apis__meta__v1__shard_info__get_packed_size
+                     (const K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__ShardInfo *message)
+{
+  assert(message->base.descriptor == &k8s__io__apimachinery__pkg__apis__meta__v1__shard_info__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t k8s__io__apimachinery__pkg__apis__meta__v1__shard_info__pack
+                     (const K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__ShardInfo *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &k8s__io__apimachinery__pkg__apis__meta__v1__shard_info__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t k8s__io__apimachinery__pkg__apis__meta__v1__shard_info__pack_to_buffer
+                     (const K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__ShardInfo *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &k8s__io__apimachinery__pkg__apis__meta__v1__shard_info__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__ShardInfo *
+       k8s__io__apimachinery__pkg__apis__meta__v1__shard_info__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__ShardInfo *)
+     protobuf_c_message_unpack (&k8s__io__apimachinery__pkg__apis__meta__v1__shard_info__descriptor,
+                                allocator, len, data);
+}
+void   k8s__io__apimachinery__pkg__apis__meta__v1__shard_info__free_unpacked
+                     (K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__ShardInfo *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &k8s__io__apimachinery__pkg__apis__meta__v1__shard_info__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 void   k8s__io__apimachinery__pkg__apis__meta__v1__status__init
                      (K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__Status         *message)
 {
@@ -3484,7 +3529,7 @@ const ProtobufCMessageDescriptor k8s__io__apimachinery__pkg__apis__meta__v1__lis
   (ProtobufCMessageInit) k8s__io__apimachinery__pkg__apis__meta__v1__list__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor k8s__io__apimachinery__pkg__apis__meta__v1__list_meta__field_descriptors[4] =
+static const ProtobufCFieldDescriptor k8s__io__apimachinery__pkg__apis__meta__v1__list_meta__field_descriptors[5] =
 {
   {
     "selfLink",
@@ -3534,17 +3579,30 @@ static const ProtobufCFieldDescriptor k8s__io__apimachinery__pkg__apis__meta__v1
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "shardInfo",
+    5,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__ListMeta, shardinfo),
+    &k8s__io__apimachinery__pkg__apis__meta__v1__shard_info__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned k8s__io__apimachinery__pkg__apis__meta__v1__list_meta__field_indices_by_name[] = {
   2,   /* field[2] = continue */
   3,   /* field[3] = remainingItemCount */
   1,   /* field[1] = resourceVersion */
   0,   /* field[0] = selfLink */
+  4,   /* field[4] = shardInfo */
 };
 static const ProtobufCIntRange k8s__io__apimachinery__pkg__apis__meta__v1__list_meta__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 4 }
+  { 0, 5 }
 };
 const ProtobufCMessageDescriptor k8s__io__apimachinery__pkg__apis__meta__v1__list_meta__descriptor =
 {
@@ -3554,14 +3612,14 @@ const ProtobufCMessageDescriptor k8s__io__apimachinery__pkg__apis__meta__v1__lis
   "K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__ListMeta",
   "k8s.io.apimachinery.pkg.apis.meta.v1",
   sizeof(K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__ListMeta),
-  4,
+  5,
   k8s__io__apimachinery__pkg__apis__meta__v1__list_meta__field_descriptors,
   k8s__io__apimachinery__pkg__apis__meta__v1__list_meta__field_indices_by_name,
   1,  k8s__io__apimachinery__pkg__apis__meta__v1__list_meta__number_ranges,
   (ProtobufCMessageInit) k8s__io__apimachinery__pkg__apis__meta__v1__list_meta__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor k8s__io__apimachinery__pkg__apis__meta__v1__list_options__field_descriptors[10] =
+static const ProtobufCFieldDescriptor k8s__io__apimachinery__pkg__apis__meta__v1__list_options__field_descriptors[11] =
 {
   {
     "labelSelector",
@@ -3683,6 +3741,18 @@ static const ProtobufCFieldDescriptor k8s__io__apimachinery__pkg__apis__meta__v1
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "shardSelector",
+    15,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__ListOptions, shardselector),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned k8s__io__apimachinery__pkg__apis__meta__v1__list_options__field_indices_by_name[] = {
   7,   /* field[7] = allowWatchBookmarks */
@@ -3693,14 +3763,16 @@ static const unsigned k8s__io__apimachinery__pkg__apis__meta__v1__list_options__
   3,   /* field[3] = resourceVersion */
   8,   /* field[8] = resourceVersionMatch */
   9,   /* field[9] = sendInitialEvents */
+  10,   /* field[10] = shardSelector */
   4,   /* field[4] = timeoutSeconds */
   2,   /* field[2] = watch */
 };
-static const ProtobufCIntRange k8s__io__apimachinery__pkg__apis__meta__v1__list_options__number_ranges[2 + 1] =
+static const ProtobufCIntRange k8s__io__apimachinery__pkg__apis__meta__v1__list_options__number_ranges[3 + 1] =
 {
   { 1, 0 },
   { 7, 5 },
-  { 0, 10 }
+  { 15, 10 },
+  { 0, 11 }
 };
 const ProtobufCMessageDescriptor k8s__io__apimachinery__pkg__apis__meta__v1__list_options__descriptor =
 {
@@ -3710,10 +3782,10 @@ const ProtobufCMessageDescriptor k8s__io__apimachinery__pkg__apis__meta__v1__lis
   "K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__ListOptions",
   "k8s.io.apimachinery.pkg.apis.meta.v1",
   sizeof(K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__ListOptions),
-  10,
+  11,
   k8s__io__apimachinery__pkg__apis__meta__v1__list_options__field_descriptors,
   k8s__io__apimachinery__pkg__apis__meta__v1__list_options__field_indices_by_name,
-  2,  k8s__io__apimachinery__pkg__apis__meta__v1__list_options__number_ranges,
+  3,  k8s__io__apimachinery__pkg__apis__meta__v1__list_options__number_ranges,
   (ProtobufCMessageInit) k8s__io__apimachinery__pkg__apis__meta__v1__list_options__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -4634,6 +4706,44 @@ const ProtobufCMessageDescriptor k8s__io__apimachinery__pkg__apis__meta__v1__ser
   k8s__io__apimachinery__pkg__apis__meta__v1__server_address_by_client_cidr__field_indices_by_name,
   1,  k8s__io__apimachinery__pkg__apis__meta__v1__server_address_by_client_cidr__number_ranges,
   (ProtobufCMessageInit) k8s__io__apimachinery__pkg__apis__meta__v1__server_address_by_client_cidr__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor k8s__io__apimachinery__pkg__apis__meta__v1__shard_info__field_descriptors[1] =
+{
+  {
+    "selector",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__ShardInfo, selector),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned k8s__io__apimachinery__pkg__apis__meta__v1__shard_info__field_indices_by_name[] = {
+  0,   /* field[0] = selector */
+};
+static const ProtobufCIntRange k8s__io__apimachinery__pkg__apis__meta__v1__shard_info__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor k8s__io__apimachinery__pkg__apis__meta__v1__shard_info__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "k8s.io.apimachinery.pkg.apis.meta.v1.ShardInfo",
+  "ShardInfo",
+  "K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__ShardInfo",
+  "k8s.io.apimachinery.pkg.apis.meta.v1",
+  sizeof(K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__ShardInfo),
+  1,
+  k8s__io__apimachinery__pkg__apis__meta__v1__shard_info__field_descriptors,
+  k8s__io__apimachinery__pkg__apis__meta__v1__shard_info__field_indices_by_name,
+  1,  k8s__io__apimachinery__pkg__apis__meta__v1__shard_info__number_ranges,
+  (ProtobufCMessageInit) k8s__io__apimachinery__pkg__apis__meta__v1__shard_info__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor k8s__io__apimachinery__pkg__apis__meta__v1__status__field_descriptors[6] =

@@ -55,6 +55,7 @@ typedef struct K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__PatchOptions K8s__Io_
 typedef struct K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__Preconditions K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__Preconditions;
 typedef struct K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__RootPaths K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__RootPaths;
 typedef struct K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__ServerAddressByClientCIDR K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__ServerAddressByClientCIDR;
+typedef struct K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__ShardInfo K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__ShardInfo;
 typedef struct K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__Status K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__Status;
 typedef struct K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__StatusCause K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__StatusCause;
 typedef struct K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__StatusDetails K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__StatusDetails;
@@ -567,10 +568,14 @@ struct  K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__ListMeta
    */
   protobuf_c_boolean has_remainingitemcount;
   int64_t remainingitemcount;
+  /*
+   * Set if the list has only one shard of the collection.
+   */
+  K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__ShardInfo *shardinfo;
 };
 #define K8S__IO__APIMACHINERY__PKG__APIS__META__V1__LIST_META__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__apimachinery__pkg__apis__meta__v1__list_meta__descriptor) \
-    , NULL, NULL, NULL, 0, 0 }
+    , NULL, NULL, NULL, 0, 0, NULL }
 
 
 struct  K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__ListOptions
@@ -591,10 +596,14 @@ struct  K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__ListOptions
   char *resourceversionmatch;
   protobuf_c_boolean has_sendinitialevents;
   protobuf_c_boolean sendinitialevents;
+  /*
+   * Limits the answer to the objects whose hash lies in certain ranges.
+   */
+  char *shardselector;
 };
 #define K8S__IO__APIMACHINERY__PKG__APIS__META__V1__LIST_OPTIONS__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__apimachinery__pkg__apis__meta__v1__list_options__descriptor) \
-    , NULL, NULL, 0, 0, NULL, 0, 0, 0, 0, NULL, 0, 0, NULL, 0, 0 }
+    , NULL, NULL, 0, 0, NULL, 0, 0, 0, 0, NULL, 0, 0, NULL, 0, 0, NULL }
 
 
 /*
@@ -905,6 +914,22 @@ struct  K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__ServerAddressByClientCIDR
 #define K8S__IO__APIMACHINERY__PKG__APIS__META__V1__SERVER_ADDRESS_BY_CLIENT_CIDR__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__apimachinery__pkg__apis__meta__v1__server_address_by_client_cidr__descriptor) \
     , NULL, NULL }
+
+
+/*
+ * The part of a collection that a list covers.
+ */
+struct  K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__ShardInfo
+{
+  ProtobufCMessage base;
+  /*
+   * The `shardSelector` of the request.
+   */
+  char *selector;
+};
+#define K8S__IO__APIMACHINERY__PKG__APIS__META__V1__SHARD_INFO__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__apimachinery__pkg__apis__meta__v1__shard_info__descriptor) \
+    , NULL }
 
 
 /*
@@ -1777,6 +1802,25 @@ K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__ServerAddressByClientCIDR *
 void   k8s__io__apimachinery__pkg__apis__meta__v1__server_address_by_client_cidr__free_unpacked
                      (K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__ServerAddressByClientCIDR *message,
                       ProtobufCAllocator *allocator);
+/* K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__ShardInfo methods */
+void   k8s__io__apimachinery__pkg__apis__meta__v1__shard_info__init
+                     (K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__ShardInfo         *message);
+size_t k8s__io__apimachinery__pkg__apis__meta__v1__shard_info__get_packed_size
+                     (const K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__ShardInfo   *message);
+size_t k8s__io__apimachinery__pkg__apis__meta__v1__shard_info__pack
+                     (const K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__ShardInfo   *message,
+                      uint8_t             *out);
+size_t k8s__io__apimachinery__pkg__apis__meta__v1__shard_info__pack_to_buffer
+                     (const K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__ShardInfo   *message,
+                      ProtobufCBuffer     *buffer);
+K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__ShardInfo *
+       k8s__io__apimachinery__pkg__apis__meta__v1__shard_info__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   k8s__io__apimachinery__pkg__apis__meta__v1__shard_info__free_unpacked
+                     (K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__ShardInfo *message,
+                      ProtobufCAllocator *allocator);
 /* K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__Status methods */
 void   k8s__io__apimachinery__pkg__apis__meta__v1__status__init
                      (K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__Status         *message);
@@ -2083,6 +2127,9 @@ typedef void (*K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__RootPaths_Closure)
 typedef void (*K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__ServerAddressByClientCIDR_Closure)
                  (const K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__ServerAddressByClientCIDR *message,
                   void *closure_data);
+typedef void (*K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__ShardInfo_Closure)
+                 (const K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__ShardInfo *message,
+                  void *closure_data);
 typedef void (*K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__Status_Closure)
                  (const K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__Status *message,
                   void *closure_data);
@@ -2157,6 +2204,7 @@ extern const ProtobufCMessageDescriptor k8s__io__apimachinery__pkg__apis__meta__
 extern const ProtobufCMessageDescriptor k8s__io__apimachinery__pkg__apis__meta__v1__preconditions__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__apimachinery__pkg__apis__meta__v1__root_paths__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__apimachinery__pkg__apis__meta__v1__server_address_by_client_cidr__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__apimachinery__pkg__apis__meta__v1__shard_info__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__apimachinery__pkg__apis__meta__v1__status__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__apimachinery__pkg__apis__meta__v1__status_cause__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__apimachinery__pkg__apis__meta__v1__status_details__descriptor;

@@ -97,6 +97,141 @@ void   k8s__io__api__networking__v1__httpingress_rule_value__free_unpacked
   assert(message->base.descriptor == &k8s__io__api__networking__v1__httpingress_rule_value__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+void   k8s__io__api__networking__v1__ipaddress__init
+                     (K8s__Io__Api__Networking__V1__IPAddress         *message)
+{
+  static const K8s__Io__Api__Networking__V1__IPAddress init_value = K8S__IO__API__NETWORKING__V1__IPADDRESS__INIT;
+  *message = init_value;
+}
+size_t k8s__io__api__networking__v1__ipaddress__get_packed_size
+                     (const K8s__Io__Api__Networking__V1__IPAddress *message)
+{
+  assert(message->base.descriptor == &k8s__io__api__networking__v1__ipaddress__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t k8s__io__api__networking__v1__ipaddress__pack
+                     (const K8s__Io__Api__Networking__V1__IPAddress *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &k8s__io__api__networking__v1__ipaddress__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t k8s__io__api__networking__v1__ipaddress__pack_to_buffer
+                     (const K8s__Io__Api__Networking__V1__IPAddress *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &k8s__io__api__networking__v1__ipaddress__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+K8s__Io__Api__Networking__V1__IPAddress *
+       k8s__io__api__networking__v1__ipaddress__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (K8s__Io__Api__Networking__V1__IPAddress *)
+     protobuf_c_message_unpack (&k8s__io__api__networking__v1__ipaddress__descriptor,
+                                allocator, len, data);
+}
+void   k8s__io__api__networking__v1__ipaddress__free_unpacked
+                     (K8s__Io__Api__Networking__V1__IPAddress *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &k8s__io__api__networking__v1__ipaddress__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   k8s__io__api__networking__v1__ipaddress_list__init
+                     (K8s__Io__Api__Networking__V1__IPAddressList         *message)
+{
+  static const K8s__Io__Api__Networking__V1__IPAddressList init_value = K8S__IO__API__NETWORKING__V1__IPADDRESS_LIST__INIT;
+  *message = init_value;
+}
+size_t k8s__io__api__networking__v1__ipaddress_list__get_packed_size
+                     (const K8s__Io__Api__Networking__V1__IPAddressList *message)
+{
+  assert(message->base.descriptor == &k8s__io__api__networking__v1__ipaddress_list__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t k8s__io__api__networking__v1__ipaddress_list__pack
+                     (const K8s__Io__Api__Networking__V1__IPAddressList *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &k8s__io__api__networking__v1__ipaddress_list__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t k8s__io__api__networking__v1__ipaddress_list__pack_to_buffer
+                     (const K8s__Io__Api__Networking__V1__IPAddressList *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &k8s__io__api__networking__v1__ipaddress_list__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+K8s__Io__Api__Networking__V1__IPAddressList *
+       k8s__io__api__networking__v1__ipaddress_list__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (K8s__Io__Api__Networking__V1__IPAddressList *)
+     protobuf_c_message_unpack (&k8s__io__api__networking__v1__ipaddress_list__descriptor,
+                                allocator, len, data);
+}
+void   k8s__io__api__networking__v1__ipaddress_list__free_unpacked
+                     (K8s__Io__Api__Networking__V1__IPAddressList *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &k8s__io__api__networking__v1__ipaddress_list__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   k8s__io__api__networking__v1__ipaddress_spec__init
+                     (K8s__Io__Api__Networking__V1__IPAddressSpec         *message)
+{
+  static const K8s__Io__Api__Networking__V1__IPAddressSpec init_value = K8S__IO__API__NETWORKING__V1__IPADDRESS_SPEC__INIT;
+  *message = init_value;
+}
+size_t k8s__io__api__networking__v1__ipaddress_spec__get_packed_size
+                     (const K8s__Io__Api__Networking__V1__IPAddressSpec *message)
+{
+  assert(message->base.descriptor == &k8s__io__api__networking__v1__ipaddress_spec__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t k8s__io__api__networking__v1__ipaddress_spec__pack
+                     (const K8s__Io__Api__Networking__V1__IPAddressSpec *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &k8s__io__api__networking__v1__ipaddress_spec__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t k8s__io__api__networking__v1__ipaddress_spec__pack_to_buffer
+                     (const K8s__Io__Api__Networking__V1__IPAddressSpec *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &k8s__io__api__networking__v1__ipaddress_spec__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+K8s__Io__Api__Networking__V1__IPAddressSpec *
+       k8s__io__api__networking__v1__ipaddress_spec__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (K8s__Io__Api__Networking__V1__IPAddressSpec *)
+     protobuf_c_message_unpack (&k8s__io__api__networking__v1__ipaddress_spec__descriptor,
+                                allocator, len, data);
+}
+void   k8s__io__api__networking__v1__ipaddress_spec__free_unpacked
+                     (K8s__Io__Api__Networking__V1__IPAddressSpec *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &k8s__io__api__networking__v1__ipaddress_spec__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 void   k8s__io__api__networking__v1__ipblock__init
                      (K8s__Io__Api__Networking__V1__IPBlock         *message)
 {
@@ -1177,6 +1312,51 @@ void   k8s__io__api__networking__v1__network_policy_spec__free_unpacked
   assert(message->base.descriptor == &k8s__io__api__networking__v1__network_policy_spec__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+void   k8s__io__api__networking__v1__parent_reference__init
+                     (K8s__Io__Api__Networking__V1__ParentReference         *message)
+{
+  static const K8s__Io__Api__Networking__V1__ParentReference init_value = K8S__IO__API__NETWORKING__V1__PARENT_REFERENCE__INIT;
+  *message = init_value;
+}
+size_t k8s__io__api__networking__v1__parent_reference__get_packed_size
+                     (const K8s__Io__Api__Networking__V1__ParentReference *message)
+{
+  assert(message->base.descriptor == &k8s__io__api__networking__v1__parent_reference__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t k8s__io__api__networking__v1__parent_reference__pack
+                     (const K8s__Io__Api__Networking__V1__ParentReference *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &k8s__io__api__networking__v1__parent_reference__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t k8s__io__api__networking__v1__parent_reference__pack_to_buffer
+                     (const K8s__Io__Api__Networking__V1__ParentReference *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &k8s__io__api__networking__v1__parent_reference__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+K8s__Io__Api__Networking__V1__ParentReference *
+       k8s__io__api__networking__v1__parent_reference__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (K8s__Io__Api__Networking__V1__ParentReference *)
+     protobuf_c_message_unpack (&k8s__io__api__networking__v1__parent_reference__descriptor,
+                                allocator, len, data);
+}
+void   k8s__io__api__networking__v1__parent_reference__free_unpacked
+                     (K8s__Io__Api__Networking__V1__ParentReference *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &k8s__io__api__networking__v1__parent_reference__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 void   k8s__io__api__networking__v1__service_backend_port__init
                      (K8s__Io__Api__Networking__V1__ServiceBackendPort         *message)
 {
@@ -1220,6 +1400,186 @@ void   k8s__io__api__networking__v1__service_backend_port__free_unpacked
   if(!message)
     return;
   assert(message->base.descriptor == &k8s__io__api__networking__v1__service_backend_port__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   k8s__io__api__networking__v1__service_cidr__init
+                     (K8s__Io__Api__Networking__V1__ServiceCIDR         *message)
+{
+  static const K8s__Io__Api__Networking__V1__ServiceCIDR init_value = K8S__IO__API__NETWORKING__V1__SERVICE_CIDR__INIT;
+  *message = init_value;
+}
+size_t k8s__io__api__networking__v1__service_cidr__get_packed_size
+                     (const K8s__Io__Api__Networking__V1__ServiceCIDR *message)
+{
+  assert(message->base.descriptor == &k8s__io__api__networking__v1__service_cidr__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t k8s__io__api__networking__v1__service_cidr__pack
+                     (const K8s__Io__Api__Networking__V1__ServiceCIDR *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &k8s__io__api__networking__v1__service_cidr__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t k8s__io__api__networking__v1__service_cidr__pack_to_buffer
+                     (const K8s__Io__Api__Networking__V1__ServiceCIDR *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &k8s__io__api__networking__v1__service_cidr__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+K8s__Io__Api__Networking__V1__ServiceCIDR *
+       k8s__io__api__networking__v1__service_cidr__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (K8s__Io__Api__Networking__V1__ServiceCIDR *)
+     protobuf_c_message_unpack (&k8s__io__api__networking__v1__service_cidr__descriptor,
+                                allocator, len, data);
+}
+void   k8s__io__api__networking__v1__service_cidr__free_unpacked
+                     (K8s__Io__Api__Networking__V1__ServiceCIDR *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &k8s__io__api__networking__v1__service_cidr__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   k8s__io__api__networking__v1__service_cidrlist__init
+                     (K8s__Io__Api__Networking__V1__ServiceCIDRList         *message)
+{
+  static const K8s__Io__Api__Networking__V1__ServiceCIDRList init_value = K8S__IO__API__NETWORKING__V1__SERVICE_CIDRLIST__INIT;
+  *message = init_value;
+}
+size_t k8s__io__api__networking__v1__service_cidrlist__get_packed_size
+                     (const K8s__Io__Api__Networking__V1__ServiceCIDRList *message)
+{
+  assert(message->base.descriptor == &k8s__io__api__networking__v1__service_cidrlist__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t k8s__io__api__networking__v1__service_cidrlist__pack
+                     (const K8s__Io__Api__Networking__V1__ServiceCIDRList *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &k8s__io__api__networking__v1__service_cidrlist__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t k8s__io__api__networking__v1__service_cidrlist__pack_to_buffer
+                     (const K8s__Io__Api__Networking__V1__ServiceCIDRList *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &k8s__io__api__networking__v1__service_cidrlist__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+K8s__Io__Api__Networking__V1__ServiceCIDRList *
+       k8s__io__api__networking__v1__service_cidrlist__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (K8s__Io__Api__Networking__V1__ServiceCIDRList *)
+     protobuf_c_message_unpack (&k8s__io__api__networking__v1__service_cidrlist__descriptor,
+                                allocator, len, data);
+}
+void   k8s__io__api__networking__v1__service_cidrlist__free_unpacked
+                     (K8s__Io__Api__Networking__V1__ServiceCIDRList *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &k8s__io__api__networking__v1__service_cidrlist__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   k8s__io__api__networking__v1__service_cidrspec__init
+                     (K8s__Io__Api__Networking__V1__ServiceCIDRSpec         *message)
+{
+  static const K8s__Io__Api__Networking__V1__ServiceCIDRSpec init_value = K8S__IO__API__NETWORKING__V1__SERVICE_CIDRSPEC__INIT;
+  *message = init_value;
+}
+size_t k8s__io__api__networking__v1__service_cidrspec__get_packed_size
+                     (const K8s__Io__Api__Networking__V1__ServiceCIDRSpec *message)
+{
+  assert(message->base.descriptor == &k8s__io__api__networking__v1__service_cidrspec__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t k8s__io__api__networking__v1__service_cidrspec__pack
+                     (const K8s__Io__Api__Networking__V1__ServiceCIDRSpec *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &k8s__io__api__networking__v1__service_cidrspec__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t k8s__io__api__networking__v1__service_cidrspec__pack_to_buffer
+                     (const K8s__Io__Api__Networking__V1__ServiceCIDRSpec *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &k8s__io__api__networking__v1__service_cidrspec__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+K8s__Io__Api__Networking__V1__ServiceCIDRSpec *
+       k8s__io__api__networking__v1__service_cidrspec__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (K8s__Io__Api__Networking__V1__ServiceCIDRSpec *)
+     protobuf_c_message_unpack (&k8s__io__api__networking__v1__service_cidrspec__descriptor,
+                                allocator, len, data);
+}
+void   k8s__io__api__networking__v1__service_cidrspec__free_unpacked
+                     (K8s__Io__Api__Networking__V1__ServiceCIDRSpec *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &k8s__io__api__networking__v1__service_cidrspec__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   k8s__io__api__networking__v1__service_cidrstatus__init
+                     (K8s__Io__Api__Networking__V1__ServiceCIDRStatus         *message)
+{
+  static const K8s__Io__Api__Networking__V1__ServiceCIDRStatus init_value = K8S__IO__API__NETWORKING__V1__SERVICE_CIDRSTATUS__INIT;
+  *message = init_value;
+}
+size_t k8s__io__api__networking__v1__service_cidrstatus__get_packed_size
+                     (const K8s__Io__Api__Networking__V1__ServiceCIDRStatus *message)
+{
+  assert(message->base.descriptor == &k8s__io__api__networking__v1__service_cidrstatus__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t k8s__io__api__networking__v1__service_cidrstatus__pack
+                     (const K8s__Io__Api__Networking__V1__ServiceCIDRStatus *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &k8s__io__api__networking__v1__service_cidrstatus__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t k8s__io__api__networking__v1__service_cidrstatus__pack_to_buffer
+                     (const K8s__Io__Api__Networking__V1__ServiceCIDRStatus *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &k8s__io__api__networking__v1__service_cidrstatus__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+K8s__Io__Api__Networking__V1__ServiceCIDRStatus *
+       k8s__io__api__networking__v1__service_cidrstatus__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (K8s__Io__Api__Networking__V1__ServiceCIDRStatus *)
+     protobuf_c_message_unpack (&k8s__io__api__networking__v1__service_cidrstatus__descriptor,
+                                allocator, len, data);
+}
+void   k8s__io__api__networking__v1__service_cidrstatus__free_unpacked
+                     (K8s__Io__Api__Networking__V1__ServiceCIDRStatus *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &k8s__io__api__networking__v1__service_cidrstatus__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
 static const ProtobufCFieldDescriptor k8s__io__api__networking__v1__httpingress_path__field_descriptors[3] =
@@ -1322,6 +1682,146 @@ const ProtobufCMessageDescriptor k8s__io__api__networking__v1__httpingress_rule_
   k8s__io__api__networking__v1__httpingress_rule_value__field_indices_by_name,
   1,  k8s__io__api__networking__v1__httpingress_rule_value__number_ranges,
   (ProtobufCMessageInit) k8s__io__api__networking__v1__httpingress_rule_value__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor k8s__io__api__networking__v1__ipaddress__field_descriptors[2] =
+{
+  {
+    "metadata",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Networking__V1__IPAddress, metadata),
+    &k8s__io__apimachinery__pkg__apis__meta__v1__object_meta__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "spec",
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Networking__V1__IPAddress, spec),
+    &k8s__io__api__networking__v1__ipaddress_spec__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned k8s__io__api__networking__v1__ipaddress__field_indices_by_name[] = {
+  0,   /* field[0] = metadata */
+  1,   /* field[1] = spec */
+};
+static const ProtobufCIntRange k8s__io__api__networking__v1__ipaddress__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor k8s__io__api__networking__v1__ipaddress__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "k8s.io.api.networking.v1.IPAddress",
+  "IPAddress",
+  "K8s__Io__Api__Networking__V1__IPAddress",
+  "k8s.io.api.networking.v1",
+  sizeof(K8s__Io__Api__Networking__V1__IPAddress),
+  2,
+  k8s__io__api__networking__v1__ipaddress__field_descriptors,
+  k8s__io__api__networking__v1__ipaddress__field_indices_by_name,
+  1,  k8s__io__api__networking__v1__ipaddress__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__networking__v1__ipaddress__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor k8s__io__api__networking__v1__ipaddress_list__field_descriptors[2] =
+{
+  {
+    "metadata",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Networking__V1__IPAddressList, metadata),
+    &k8s__io__apimachinery__pkg__apis__meta__v1__list_meta__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "items",
+    2,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(K8s__Io__Api__Networking__V1__IPAddressList, n_items),
+    offsetof(K8s__Io__Api__Networking__V1__IPAddressList, items),
+    &k8s__io__api__networking__v1__ipaddress__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned k8s__io__api__networking__v1__ipaddress_list__field_indices_by_name[] = {
+  1,   /* field[1] = items */
+  0,   /* field[0] = metadata */
+};
+static const ProtobufCIntRange k8s__io__api__networking__v1__ipaddress_list__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor k8s__io__api__networking__v1__ipaddress_list__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "k8s.io.api.networking.v1.IPAddressList",
+  "IPAddressList",
+  "K8s__Io__Api__Networking__V1__IPAddressList",
+  "k8s.io.api.networking.v1",
+  sizeof(K8s__Io__Api__Networking__V1__IPAddressList),
+  2,
+  k8s__io__api__networking__v1__ipaddress_list__field_descriptors,
+  k8s__io__api__networking__v1__ipaddress_list__field_indices_by_name,
+  1,  k8s__io__api__networking__v1__ipaddress_list__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__networking__v1__ipaddress_list__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor k8s__io__api__networking__v1__ipaddress_spec__field_descriptors[1] =
+{
+  {
+    "parentRef",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Networking__V1__IPAddressSpec, parentref),
+    &k8s__io__api__networking__v1__parent_reference__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned k8s__io__api__networking__v1__ipaddress_spec__field_indices_by_name[] = {
+  0,   /* field[0] = parentRef */
+};
+static const ProtobufCIntRange k8s__io__api__networking__v1__ipaddress_spec__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor k8s__io__api__networking__v1__ipaddress_spec__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "k8s.io.api.networking.v1.IPAddressSpec",
+  "IPAddressSpec",
+  "K8s__Io__Api__Networking__V1__IPAddressSpec",
+  "k8s.io.api.networking.v1",
+  sizeof(K8s__Io__Api__Networking__V1__IPAddressSpec),
+  1,
+  k8s__io__api__networking__v1__ipaddress_spec__field_descriptors,
+  k8s__io__api__networking__v1__ipaddress_spec__field_indices_by_name,
+  1,  k8s__io__api__networking__v1__ipaddress_spec__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__networking__v1__ipaddress_spec__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor k8s__io__api__networking__v1__ipblock__field_descriptors[2] =
@@ -2666,6 +3166,83 @@ const ProtobufCMessageDescriptor k8s__io__api__networking__v1__network_policy_sp
   (ProtobufCMessageInit) k8s__io__api__networking__v1__network_policy_spec__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
+static const ProtobufCFieldDescriptor k8s__io__api__networking__v1__parent_reference__field_descriptors[4] =
+{
+  {
+    "group",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Networking__V1__ParentReference, group),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "resource",
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Networking__V1__ParentReference, resource),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "namespace",
+    3,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Networking__V1__ParentReference, namespace_),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "name",
+    4,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Networking__V1__ParentReference, name),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned k8s__io__api__networking__v1__parent_reference__field_indices_by_name[] = {
+  0,   /* field[0] = group */
+  3,   /* field[3] = name */
+  2,   /* field[2] = namespace */
+  1,   /* field[1] = resource */
+};
+static const ProtobufCIntRange k8s__io__api__networking__v1__parent_reference__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 4 }
+};
+const ProtobufCMessageDescriptor k8s__io__api__networking__v1__parent_reference__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "k8s.io.api.networking.v1.ParentReference",
+  "ParentReference",
+  "K8s__Io__Api__Networking__V1__ParentReference",
+  "k8s.io.api.networking.v1",
+  sizeof(K8s__Io__Api__Networking__V1__ParentReference),
+  4,
+  k8s__io__api__networking__v1__parent_reference__field_descriptors,
+  k8s__io__api__networking__v1__parent_reference__field_indices_by_name,
+  1,  k8s__io__api__networking__v1__parent_reference__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__networking__v1__parent_reference__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
 static const ProtobufCFieldDescriptor k8s__io__api__networking__v1__service_backend_port__field_descriptors[2] =
 {
   {
@@ -2715,5 +3292,196 @@ const ProtobufCMessageDescriptor k8s__io__api__networking__v1__service_backend_p
   k8s__io__api__networking__v1__service_backend_port__field_indices_by_name,
   1,  k8s__io__api__networking__v1__service_backend_port__number_ranges,
   (ProtobufCMessageInit) k8s__io__api__networking__v1__service_backend_port__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor k8s__io__api__networking__v1__service_cidr__field_descriptors[3] =
+{
+  {
+    "metadata",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Networking__V1__ServiceCIDR, metadata),
+    &k8s__io__apimachinery__pkg__apis__meta__v1__object_meta__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "spec",
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Networking__V1__ServiceCIDR, spec),
+    &k8s__io__api__networking__v1__service_cidrspec__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "status",
+    3,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Networking__V1__ServiceCIDR, status),
+    &k8s__io__api__networking__v1__service_cidrstatus__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned k8s__io__api__networking__v1__service_cidr__field_indices_by_name[] = {
+  0,   /* field[0] = metadata */
+  1,   /* field[1] = spec */
+  2,   /* field[2] = status */
+};
+static const ProtobufCIntRange k8s__io__api__networking__v1__service_cidr__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor k8s__io__api__networking__v1__service_cidr__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "k8s.io.api.networking.v1.ServiceCIDR",
+  "ServiceCIDR",
+  "K8s__Io__Api__Networking__V1__ServiceCIDR",
+  "k8s.io.api.networking.v1",
+  sizeof(K8s__Io__Api__Networking__V1__ServiceCIDR),
+  3,
+  k8s__io__api__networking__v1__service_cidr__field_descriptors,
+  k8s__io__api__networking__v1__service_cidr__field_indices_by_name,
+  1,  k8s__io__api__networking__v1__service_cidr__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__networking__v1__service_cidr__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor k8s__io__api__networking__v1__service_cidrlist__field_descriptors[2] =
+{
+  {
+    "metadata",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Networking__V1__ServiceCIDRList, metadata),
+    &k8s__io__apimachinery__pkg__apis__meta__v1__list_meta__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "items",
+    2,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(K8s__Io__Api__Networking__V1__ServiceCIDRList, n_items),
+    offsetof(K8s__Io__Api__Networking__V1__ServiceCIDRList, items),
+    &k8s__io__api__networking__v1__service_cidr__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned k8s__io__api__networking__v1__service_cidrlist__field_indices_by_name[] = {
+  1,   /* field[1] = items */
+  0,   /* field[0] = metadata */
+};
+static const ProtobufCIntRange k8s__io__api__networking__v1__service_cidrlist__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor k8s__io__api__networking__v1__service_cidrlist__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "k8s.io.api.networking.v1.ServiceCIDRList",
+  "ServiceCIDRList",
+  "K8s__Io__Api__Networking__V1__ServiceCIDRList",
+  "k8s.io.api.networking.v1",
+  sizeof(K8s__Io__Api__Networking__V1__ServiceCIDRList),
+  2,
+  k8s__io__api__networking__v1__service_cidrlist__field_descriptors,
+  k8s__io__api__networking__v1__service_cidrlist__field_indices_by_name,
+  1,  k8s__io__api__networking__v1__service_cidrlist__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__networking__v1__service_cidrlist__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor k8s__io__api__networking__v1__service_cidrspec__field_descriptors[1] =
+{
+  {
+    "cidrs",
+    1,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_STRING,
+    offsetof(K8s__Io__Api__Networking__V1__ServiceCIDRSpec, n_cidrs),
+    offsetof(K8s__Io__Api__Networking__V1__ServiceCIDRSpec, cidrs),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned k8s__io__api__networking__v1__service_cidrspec__field_indices_by_name[] = {
+  0,   /* field[0] = cidrs */
+};
+static const ProtobufCIntRange k8s__io__api__networking__v1__service_cidrspec__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor k8s__io__api__networking__v1__service_cidrspec__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "k8s.io.api.networking.v1.ServiceCIDRSpec",
+  "ServiceCIDRSpec",
+  "K8s__Io__Api__Networking__V1__ServiceCIDRSpec",
+  "k8s.io.api.networking.v1",
+  sizeof(K8s__Io__Api__Networking__V1__ServiceCIDRSpec),
+  1,
+  k8s__io__api__networking__v1__service_cidrspec__field_descriptors,
+  k8s__io__api__networking__v1__service_cidrspec__field_indices_by_name,
+  1,  k8s__io__api__networking__v1__service_cidrspec__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__networking__v1__service_cidrspec__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor k8s__io__api__networking__v1__service_cidrstatus__field_descriptors[1] =
+{
+  {
+    "conditions",
+    1,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(K8s__Io__Api__Networking__V1__ServiceCIDRStatus, n_conditions),
+    offsetof(K8s__Io__Api__Networking__V1__ServiceCIDRStatus, conditions),
+    &k8s__io__apimachinery__pkg__apis__meta__v1__condition__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned k8s__io__api__networking__v1__service_cidrstatus__field_indices_by_name[] = {
+  0,   /* field[0] = conditions */
+};
+static const ProtobufCIntRange k8s__io__api__networking__v1__service_cidrstatus__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor k8s__io__api__networking__v1__service_cidrstatus__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "k8s.io.api.networking.v1.ServiceCIDRStatus",
+  "ServiceCIDRStatus",
+  "K8s__Io__Api__Networking__V1__ServiceCIDRStatus",
+  "k8s.io.api.networking.v1",
+  sizeof(K8s__Io__Api__Networking__V1__ServiceCIDRStatus),
+  1,
+  k8s__io__api__networking__v1__service_cidrstatus__field_descriptors,
+  k8s__io__api__networking__v1__service_cidrstatus__field_indices_by_name,
+  1,  k8s__io__api__networking__v1__service_cidrstatus__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__networking__v1__service_cidrstatus__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

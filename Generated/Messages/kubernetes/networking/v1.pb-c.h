@@ -21,6 +21,9 @@ PROTOBUF_C__BEGIN_DECLS
 
 typedef struct K8s__Io__Api__Networking__V1__HTTPIngressPath K8s__Io__Api__Networking__V1__HTTPIngressPath;
 typedef struct K8s__Io__Api__Networking__V1__HTTPIngressRuleValue K8s__Io__Api__Networking__V1__HTTPIngressRuleValue;
+typedef struct K8s__Io__Api__Networking__V1__IPAddress K8s__Io__Api__Networking__V1__IPAddress;
+typedef struct K8s__Io__Api__Networking__V1__IPAddressList K8s__Io__Api__Networking__V1__IPAddressList;
+typedef struct K8s__Io__Api__Networking__V1__IPAddressSpec K8s__Io__Api__Networking__V1__IPAddressSpec;
 typedef struct K8s__Io__Api__Networking__V1__IPBlock K8s__Io__Api__Networking__V1__IPBlock;
 typedef struct K8s__Io__Api__Networking__V1__Ingress K8s__Io__Api__Networking__V1__Ingress;
 typedef struct K8s__Io__Api__Networking__V1__IngressBackend K8s__Io__Api__Networking__V1__IngressBackend;
@@ -45,7 +48,12 @@ typedef struct K8s__Io__Api__Networking__V1__NetworkPolicyList K8s__Io__Api__Net
 typedef struct K8s__Io__Api__Networking__V1__NetworkPolicyPeer K8s__Io__Api__Networking__V1__NetworkPolicyPeer;
 typedef struct K8s__Io__Api__Networking__V1__NetworkPolicyPort K8s__Io__Api__Networking__V1__NetworkPolicyPort;
 typedef struct K8s__Io__Api__Networking__V1__NetworkPolicySpec K8s__Io__Api__Networking__V1__NetworkPolicySpec;
+typedef struct K8s__Io__Api__Networking__V1__ParentReference K8s__Io__Api__Networking__V1__ParentReference;
 typedef struct K8s__Io__Api__Networking__V1__ServiceBackendPort K8s__Io__Api__Networking__V1__ServiceBackendPort;
+typedef struct K8s__Io__Api__Networking__V1__ServiceCIDR K8s__Io__Api__Networking__V1__ServiceCIDR;
+typedef struct K8s__Io__Api__Networking__V1__ServiceCIDRList K8s__Io__Api__Networking__V1__ServiceCIDRList;
+typedef struct K8s__Io__Api__Networking__V1__ServiceCIDRSpec K8s__Io__Api__Networking__V1__ServiceCIDRSpec;
+typedef struct K8s__Io__Api__Networking__V1__ServiceCIDRStatus K8s__Io__Api__Networking__V1__ServiceCIDRStatus;
 
 
 /* --- enums --- */
@@ -93,6 +101,63 @@ struct  K8s__Io__Api__Networking__V1__HTTPIngressRuleValue
 #define K8S__IO__API__NETWORKING__V1__HTTPINGRESS_RULE_VALUE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__networking__v1__httpingress_rule_value__descriptor) \
     , 0,NULL }
+
+
+/*
+ * The record that an IP address is in use, as for a Service. Its name is the address in canonical form.
+ */
+struct  K8s__Io__Api__Networking__V1__IPAddress
+{
+  ProtobufCMessage base;
+  /*
+   * The object's name, namespace, labels, annotations and what the server keeps about it.
+   */
+  K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__ObjectMeta *metadata;
+  /*
+   * The holder of the address.
+   */
+  K8s__Io__Api__Networking__V1__IPAddressSpec *spec;
+};
+#define K8S__IO__API__NETWORKING__V1__IPADDRESS__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__networking__v1__ipaddress__descriptor) \
+    , NULL, NULL }
+
+
+/*
+ * A list of IPAddress objects.
+ */
+struct  K8s__Io__Api__Networking__V1__IPAddressList
+{
+  ProtobufCMessage base;
+  /*
+   * The version of the list, and where a further page of it begins.
+   */
+  K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__ListMeta *metadata;
+  /*
+   * The objects of the list.
+   */
+  size_t n_items;
+  K8s__Io__Api__Networking__V1__IPAddress **items;
+};
+#define K8S__IO__API__NETWORKING__V1__IPADDRESS_LIST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__networking__v1__ipaddress_list__descriptor) \
+    , NULL, 0,NULL }
+
+
+/*
+ * The settings of an IPAddress.
+ */
+struct  K8s__Io__Api__Networking__V1__IPAddressSpec
+{
+  ProtobufCMessage base;
+  /*
+   * The object that holds the address. It cannot be changed.
+   */
+  K8s__Io__Api__Networking__V1__ParentReference *parentref;
+};
+#define K8S__IO__API__NETWORKING__V1__IPADDRESS_SPEC__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__networking__v1__ipaddress_spec__descriptor) \
+    , NULL }
 
 
 /*
@@ -630,6 +695,34 @@ struct  K8s__Io__Api__Networking__V1__NetworkPolicySpec
 
 
 /*
+ * A reference to the holder of an IP address.
+ */
+struct  K8s__Io__Api__Networking__V1__ParentReference
+{
+  ProtobufCMessage base;
+  /*
+   * The holder's API group.
+   */
+  char *group;
+  /*
+   * The holder's resource, such as `services`.
+   */
+  char *resource;
+  /*
+   * The holder's namespace.
+   */
+  char *namespace_;
+  /*
+   * The holder's name.
+   */
+  char *name;
+};
+#define K8S__IO__API__NETWORKING__V1__PARENT_REFERENCE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__networking__v1__parent_reference__descriptor) \
+    , NULL, NULL, NULL, NULL }
+
+
+/*
  * A port of a Service, by name or number.
  */
 struct  K8s__Io__Api__Networking__V1__ServiceBackendPort
@@ -648,6 +741,85 @@ struct  K8s__Io__Api__Networking__V1__ServiceBackendPort
 #define K8S__IO__API__NETWORKING__V1__SERVICE_BACKEND_PORT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__networking__v1__service_backend_port__descriptor) \
     , NULL, 0, 0 }
+
+
+/*
+ * A range from which Services get their cluster IPs.
+ */
+struct  K8s__Io__Api__Networking__V1__ServiceCIDR
+{
+  ProtobufCMessage base;
+  /*
+   * The object's name, namespace, labels, annotations and what the server keeps about it.
+   */
+  K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__ObjectMeta *metadata;
+  /*
+   * The range.
+   */
+  K8s__Io__Api__Networking__V1__ServiceCIDRSpec *spec;
+  /*
+   * Whether the range can be used.
+   */
+  K8s__Io__Api__Networking__V1__ServiceCIDRStatus *status;
+};
+#define K8S__IO__API__NETWORKING__V1__SERVICE_CIDR__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__networking__v1__service_cidr__descriptor) \
+    , NULL, NULL, NULL }
+
+
+/*
+ * A list of ServiceCIDR objects.
+ */
+struct  K8s__Io__Api__Networking__V1__ServiceCIDRList
+{
+  ProtobufCMessage base;
+  /*
+   * The version of the list, and where a further page of it begins.
+   */
+  K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__ListMeta *metadata;
+  /*
+   * The objects of the list.
+   */
+  size_t n_items;
+  K8s__Io__Api__Networking__V1__ServiceCIDR **items;
+};
+#define K8S__IO__API__NETWORKING__V1__SERVICE_CIDRLIST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__networking__v1__service_cidrlist__descriptor) \
+    , NULL, 0,NULL }
+
+
+/*
+ * The settings of a ServiceCIDR.
+ */
+struct  K8s__Io__Api__Networking__V1__ServiceCIDRSpec
+{
+  ProtobufCMessage base;
+  /*
+   * One CIDR, or one of each IP family. An entry cannot be changed.
+   */
+  size_t n_cidrs;
+  char **cidrs;
+};
+#define K8S__IO__API__NETWORKING__V1__SERVICE_CIDRSPEC__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__networking__v1__service_cidrspec__descriptor) \
+    , 0,NULL }
+
+
+/*
+ * The state of a ServiceCIDR.
+ */
+struct  K8s__Io__Api__Networking__V1__ServiceCIDRStatus
+{
+  ProtobufCMessage base;
+  /*
+   * The condition Ready is false while a deleted range waits for its addresses to be released.
+   */
+  size_t n_conditions;
+  K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__Condition **conditions;
+};
+#define K8S__IO__API__NETWORKING__V1__SERVICE_CIDRSTATUS__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__networking__v1__service_cidrstatus__descriptor) \
+    , 0,NULL }
 
 
 /* K8s__Io__Api__Networking__V1__HTTPIngressPath methods */
@@ -687,6 +859,63 @@ K8s__Io__Api__Networking__V1__HTTPIngressRuleValue *
                       const uint8_t       *data);
 void   k8s__io__api__networking__v1__httpingress_rule_value__free_unpacked
                      (K8s__Io__Api__Networking__V1__HTTPIngressRuleValue *message,
+                      ProtobufCAllocator *allocator);
+/* K8s__Io__Api__Networking__V1__IPAddress methods */
+void   k8s__io__api__networking__v1__ipaddress__init
+                     (K8s__Io__Api__Networking__V1__IPAddress         *message);
+size_t k8s__io__api__networking__v1__ipaddress__get_packed_size
+                     (const K8s__Io__Api__Networking__V1__IPAddress   *message);
+size_t k8s__io__api__networking__v1__ipaddress__pack
+                     (const K8s__Io__Api__Networking__V1__IPAddress   *message,
+                      uint8_t             *out);
+size_t k8s__io__api__networking__v1__ipaddress__pack_to_buffer
+                     (const K8s__Io__Api__Networking__V1__IPAddress   *message,
+                      ProtobufCBuffer     *buffer);
+K8s__Io__Api__Networking__V1__IPAddress *
+       k8s__io__api__networking__v1__ipaddress__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   k8s__io__api__networking__v1__ipaddress__free_unpacked
+                     (K8s__Io__Api__Networking__V1__IPAddress *message,
+                      ProtobufCAllocator *allocator);
+/* K8s__Io__Api__Networking__V1__IPAddressList methods */
+void   k8s__io__api__networking__v1__ipaddress_list__init
+                     (K8s__Io__Api__Networking__V1__IPAddressList         *message);
+size_t k8s__io__api__networking__v1__ipaddress_list__get_packed_size
+                     (const K8s__Io__Api__Networking__V1__IPAddressList   *message);
+size_t k8s__io__api__networking__v1__ipaddress_list__pack
+                     (const K8s__Io__Api__Networking__V1__IPAddressList   *message,
+                      uint8_t             *out);
+size_t k8s__io__api__networking__v1__ipaddress_list__pack_to_buffer
+                     (const K8s__Io__Api__Networking__V1__IPAddressList   *message,
+                      ProtobufCBuffer     *buffer);
+K8s__Io__Api__Networking__V1__IPAddressList *
+       k8s__io__api__networking__v1__ipaddress_list__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   k8s__io__api__networking__v1__ipaddress_list__free_unpacked
+                     (K8s__Io__Api__Networking__V1__IPAddressList *message,
+                      ProtobufCAllocator *allocator);
+/* K8s__Io__Api__Networking__V1__IPAddressSpec methods */
+void   k8s__io__api__networking__v1__ipaddress_spec__init
+                     (K8s__Io__Api__Networking__V1__IPAddressSpec         *message);
+size_t k8s__io__api__networking__v1__ipaddress_spec__get_packed_size
+                     (const K8s__Io__Api__Networking__V1__IPAddressSpec   *message);
+size_t k8s__io__api__networking__v1__ipaddress_spec__pack
+                     (const K8s__Io__Api__Networking__V1__IPAddressSpec   *message,
+                      uint8_t             *out);
+size_t k8s__io__api__networking__v1__ipaddress_spec__pack_to_buffer
+                     (const K8s__Io__Api__Networking__V1__IPAddressSpec   *message,
+                      ProtobufCBuffer     *buffer);
+K8s__Io__Api__Networking__V1__IPAddressSpec *
+       k8s__io__api__networking__v1__ipaddress_spec__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   k8s__io__api__networking__v1__ipaddress_spec__free_unpacked
+                     (K8s__Io__Api__Networking__V1__IPAddressSpec *message,
                       ProtobufCAllocator *allocator);
 /* K8s__Io__Api__Networking__V1__IPBlock methods */
 void   k8s__io__api__networking__v1__ipblock__init
@@ -1144,6 +1373,25 @@ K8s__Io__Api__Networking__V1__NetworkPolicySpec *
 void   k8s__io__api__networking__v1__network_policy_spec__free_unpacked
                      (K8s__Io__Api__Networking__V1__NetworkPolicySpec *message,
                       ProtobufCAllocator *allocator);
+/* K8s__Io__Api__Networking__V1__ParentReference methods */
+void   k8s__io__api__networking__v1__parent_reference__init
+                     (K8s__Io__Api__Networking__V1__ParentReference         *message);
+size_t k8s__io__api__networking__v1__parent_reference__get_packed_size
+                     (const K8s__Io__Api__Networking__V1__ParentReference   *message);
+size_t k8s__io__api__networking__v1__parent_reference__pack
+                     (const K8s__Io__Api__Networking__V1__ParentReference   *message,
+                      uint8_t             *out);
+size_t k8s__io__api__networking__v1__parent_reference__pack_to_buffer
+                     (const K8s__Io__Api__Networking__V1__ParentReference   *message,
+                      ProtobufCBuffer     *buffer);
+K8s__Io__Api__Networking__V1__ParentReference *
+       k8s__io__api__networking__v1__parent_reference__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   k8s__io__api__networking__v1__parent_reference__free_unpacked
+                     (K8s__Io__Api__Networking__V1__ParentReference *message,
+                      ProtobufCAllocator *allocator);
 /* K8s__Io__Api__Networking__V1__ServiceBackendPort methods */
 void   k8s__io__api__networking__v1__service_backend_port__init
                      (K8s__Io__Api__Networking__V1__ServiceBackendPort         *message);
@@ -1163,6 +1411,82 @@ K8s__Io__Api__Networking__V1__ServiceBackendPort *
 void   k8s__io__api__networking__v1__service_backend_port__free_unpacked
                      (K8s__Io__Api__Networking__V1__ServiceBackendPort *message,
                       ProtobufCAllocator *allocator);
+/* K8s__Io__Api__Networking__V1__ServiceCIDR methods */
+void   k8s__io__api__networking__v1__service_cidr__init
+                     (K8s__Io__Api__Networking__V1__ServiceCIDR         *message);
+size_t k8s__io__api__networking__v1__service_cidr__get_packed_size
+                     (const K8s__Io__Api__Networking__V1__ServiceCIDR   *message);
+size_t k8s__io__api__networking__v1__service_cidr__pack
+                     (const K8s__Io__Api__Networking__V1__ServiceCIDR   *message,
+                      uint8_t             *out);
+size_t k8s__io__api__networking__v1__service_cidr__pack_to_buffer
+                     (const K8s__Io__Api__Networking__V1__ServiceCIDR   *message,
+                      ProtobufCBuffer     *buffer);
+K8s__Io__Api__Networking__V1__ServiceCIDR *
+       k8s__io__api__networking__v1__service_cidr__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   k8s__io__api__networking__v1__service_cidr__free_unpacked
+                     (K8s__Io__Api__Networking__V1__ServiceCIDR *message,
+                      ProtobufCAllocator *allocator);
+/* K8s__Io__Api__Networking__V1__ServiceCIDRList methods */
+void   k8s__io__api__networking__v1__service_cidrlist__init
+                     (K8s__Io__Api__Networking__V1__ServiceCIDRList         *message);
+size_t k8s__io__api__networking__v1__service_cidrlist__get_packed_size
+                     (const K8s__Io__Api__Networking__V1__ServiceCIDRList   *message);
+size_t k8s__io__api__networking__v1__service_cidrlist__pack
+                     (const K8s__Io__Api__Networking__V1__ServiceCIDRList   *message,
+                      uint8_t             *out);
+size_t k8s__io__api__networking__v1__service_cidrlist__pack_to_buffer
+                     (const K8s__Io__Api__Networking__V1__ServiceCIDRList   *message,
+                      ProtobufCBuffer     *buffer);
+K8s__Io__Api__Networking__V1__ServiceCIDRList *
+       k8s__io__api__networking__v1__service_cidrlist__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   k8s__io__api__networking__v1__service_cidrlist__free_unpacked
+                     (K8s__Io__Api__Networking__V1__ServiceCIDRList *message,
+                      ProtobufCAllocator *allocator);
+/* K8s__Io__Api__Networking__V1__ServiceCIDRSpec methods */
+void   k8s__io__api__networking__v1__service_cidrspec__init
+                     (K8s__Io__Api__Networking__V1__ServiceCIDRSpec         *message);
+size_t k8s__io__api__networking__v1__service_cidrspec__get_packed_size
+                     (const K8s__Io__Api__Networking__V1__ServiceCIDRSpec   *message);
+size_t k8s__io__api__networking__v1__service_cidrspec__pack
+                     (const K8s__Io__Api__Networking__V1__ServiceCIDRSpec   *message,
+                      uint8_t             *out);
+size_t k8s__io__api__networking__v1__service_cidrspec__pack_to_buffer
+                     (const K8s__Io__Api__Networking__V1__ServiceCIDRSpec   *message,
+                      ProtobufCBuffer     *buffer);
+K8s__Io__Api__Networking__V1__ServiceCIDRSpec *
+       k8s__io__api__networking__v1__service_cidrspec__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   k8s__io__api__networking__v1__service_cidrspec__free_unpacked
+                     (K8s__Io__Api__Networking__V1__ServiceCIDRSpec *message,
+                      ProtobufCAllocator *allocator);
+/* K8s__Io__Api__Networking__V1__ServiceCIDRStatus methods */
+void   k8s__io__api__networking__v1__service_cidrstatus__init
+                     (K8s__Io__Api__Networking__V1__ServiceCIDRStatus         *message);
+size_t k8s__io__api__networking__v1__service_cidrstatus__get_packed_size
+                     (const K8s__Io__Api__Networking__V1__ServiceCIDRStatus   *message);
+size_t k8s__io__api__networking__v1__service_cidrstatus__pack
+                     (const K8s__Io__Api__Networking__V1__ServiceCIDRStatus   *message,
+                      uint8_t             *out);
+size_t k8s__io__api__networking__v1__service_cidrstatus__pack_to_buffer
+                     (const K8s__Io__Api__Networking__V1__ServiceCIDRStatus   *message,
+                      ProtobufCBuffer     *buffer);
+K8s__Io__Api__Networking__V1__ServiceCIDRStatus *
+       k8s__io__api__networking__v1__service_cidrstatus__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   k8s__io__api__networking__v1__service_cidrstatus__free_unpacked
+                     (K8s__Io__Api__Networking__V1__ServiceCIDRStatus *message,
+                      ProtobufCAllocator *allocator);
 /* --- per-message closures --- */
 
 typedef void (*K8s__Io__Api__Networking__V1__HTTPIngressPath_Closure)
@@ -1170,6 +1494,15 @@ typedef void (*K8s__Io__Api__Networking__V1__HTTPIngressPath_Closure)
                   void *closure_data);
 typedef void (*K8s__Io__Api__Networking__V1__HTTPIngressRuleValue_Closure)
                  (const K8s__Io__Api__Networking__V1__HTTPIngressRuleValue *message,
+                  void *closure_data);
+typedef void (*K8s__Io__Api__Networking__V1__IPAddress_Closure)
+                 (const K8s__Io__Api__Networking__V1__IPAddress *message,
+                  void *closure_data);
+typedef void (*K8s__Io__Api__Networking__V1__IPAddressList_Closure)
+                 (const K8s__Io__Api__Networking__V1__IPAddressList *message,
+                  void *closure_data);
+typedef void (*K8s__Io__Api__Networking__V1__IPAddressSpec_Closure)
+                 (const K8s__Io__Api__Networking__V1__IPAddressSpec *message,
                   void *closure_data);
 typedef void (*K8s__Io__Api__Networking__V1__IPBlock_Closure)
                  (const K8s__Io__Api__Networking__V1__IPBlock *message,
@@ -1243,8 +1576,23 @@ typedef void (*K8s__Io__Api__Networking__V1__NetworkPolicyPort_Closure)
 typedef void (*K8s__Io__Api__Networking__V1__NetworkPolicySpec_Closure)
                  (const K8s__Io__Api__Networking__V1__NetworkPolicySpec *message,
                   void *closure_data);
+typedef void (*K8s__Io__Api__Networking__V1__ParentReference_Closure)
+                 (const K8s__Io__Api__Networking__V1__ParentReference *message,
+                  void *closure_data);
 typedef void (*K8s__Io__Api__Networking__V1__ServiceBackendPort_Closure)
                  (const K8s__Io__Api__Networking__V1__ServiceBackendPort *message,
+                  void *closure_data);
+typedef void (*K8s__Io__Api__Networking__V1__ServiceCIDR_Closure)
+                 (const K8s__Io__Api__Networking__V1__ServiceCIDR *message,
+                  void *closure_data);
+typedef void (*K8s__Io__Api__Networking__V1__ServiceCIDRList_Closure)
+                 (const K8s__Io__Api__Networking__V1__ServiceCIDRList *message,
+                  void *closure_data);
+typedef void (*K8s__Io__Api__Networking__V1__ServiceCIDRSpec_Closure)
+                 (const K8s__Io__Api__Networking__V1__ServiceCIDRSpec *message,
+                  void *closure_data);
+typedef void (*K8s__Io__Api__Networking__V1__ServiceCIDRStatus_Closure)
+                 (const K8s__Io__Api__Networking__V1__ServiceCIDRStatus *message,
                   void *closure_data);
 
 /* --- services --- */
@@ -1254,6 +1602,9 @@ typedef void (*K8s__Io__Api__Networking__V1__ServiceBackendPort_Closure)
 
 extern const ProtobufCMessageDescriptor k8s__io__api__networking__v1__httpingress_path__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__networking__v1__httpingress_rule_value__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__networking__v1__ipaddress__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__networking__v1__ipaddress_list__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__networking__v1__ipaddress_spec__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__networking__v1__ipblock__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__networking__v1__ingress__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__networking__v1__ingress_backend__descriptor;
@@ -1278,7 +1629,12 @@ extern const ProtobufCMessageDescriptor k8s__io__api__networking__v1__network_po
 extern const ProtobufCMessageDescriptor k8s__io__api__networking__v1__network_policy_peer__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__networking__v1__network_policy_port__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__networking__v1__network_policy_spec__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__networking__v1__parent_reference__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__networking__v1__service_backend_port__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__networking__v1__service_cidr__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__networking__v1__service_cidrlist__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__networking__v1__service_cidrspec__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__networking__v1__service_cidrstatus__descriptor;
 
 PROTOBUF_C__END_DECLS
 

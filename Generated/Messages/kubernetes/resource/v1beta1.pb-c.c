@@ -109,6 +109,12 @@ void   k8s__io__api__resource__v1beta1__basic_device__capacity_entry__init
   static const K8s__Io__Api__Resource__V1beta1__BasicDevice__CapacityEntry init_value = K8S__IO__API__RESOURCE__V1BETA1__BASIC_DEVICE__CAPACITY_ENTRY__INIT;
   *message = init_value;
 }
+void   k8s__io__api__resource__v1beta1__basic_device__node_allocatable_resource_mappings_entry__init
+                     (K8s__Io__Api__Resource__V1beta1__BasicDevice__NodeAllocatableResourceMappingsEntry         *message)
+{
+  static const K8s__Io__Api__Resource__V1beta1__BasicDevice__NodeAllocatableResourceMappingsEntry init_value = K8S__IO__API__RESOURCE__V1BETA1__BASIC_DEVICE__NODE_ALLOCATABLE_RESOURCE_MAPPINGS_ENTRY__INIT;
+  *message = init_value;
+}
 void   k8s__io__api__resource__v1beta1__basic_device__init
                      (K8s__Io__Api__Resource__V1beta1__BasicDevice         *message)
 {
@@ -197,6 +203,243 @@ void   k8s__io__api__resource__v1beta1__celdevice_selector__free_unpacked
   if(!message)
     return;
   assert(message->base.descriptor == &k8s__io__api__resource__v1beta1__celdevice_selector__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   k8s__io__api__resource__v1beta1__capacity_request_policy__init
+                     (K8s__Io__Api__Resource__V1beta1__CapacityRequestPolicy         *message)
+{
+  static const K8s__Io__Api__Resource__V1beta1__CapacityRequestPolicy init_value = K8S__IO__API__RESOURCE__V1BETA1__CAPACITY_REQUEST_POLICY__INIT;
+  *message = init_value;
+}
+size_t k8s__io__api__resource__v1beta1__capacity_request_policy__get_packed_size
+                     (const K8s__Io__Api__Resource__V1beta1__CapacityRequestPolicy *message)
+{
+  assert(message->base.descriptor == &k8s__io__api__resource__v1beta1__capacity_request_policy__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t k8s__io__api__resource__v1beta1__capacity_request_policy__pack
+                     (const K8s__Io__Api__Resource__V1beta1__CapacityRequestPolicy *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &k8s__io__api__resource__v1beta1__capacity_request_policy__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t k8s__io__api__resource__v1beta1__capacity_request_policy__pack_to_buffer
+                     (const K8s__Io__Api__Resource__V1beta1__CapacityRequestPolicy *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &k8s__io__api__resource__v1beta1__capacity_request_policy__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+K8s__Io__Api__Resource__V1beta1__CapacityRequestPolicy *
+       k8s__io__api__resource__v1beta1__capacity_request_policy__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (K8s__Io__Api__Resource__V1beta1__CapacityRequestPolicy *)
+     protobuf_c_message_unpack (&k8s__io__api__resource__v1beta1__capacity_request_policy__descriptor,
+                                allocator, len, data);
+}
+void   k8s__io__api__resource__v1beta1__capacity_request_policy__free_unpacked
+                     (K8s__Io__Api__Resource__V1beta1__CapacityRequestPolicy *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &k8s__io__api__resource__v1beta1__capacity_request_policy__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   k8s__io__api__resource__v1beta1__capacity_request_policy_range__init
+                     (K8s__Io__Api__Resource__V1beta1__CapacityRequestPolicyRange         *message)
+{
+  static const K8s__Io__Api__Resource__V1beta1__CapacityRequestPolicyRange init_value = K8S__IO__API__RESOURCE__V1BETA1__CAPACITY_REQUEST_POLICY_RANGE__INIT;
+  *message = init_value;
+}
+size_t k8s__io__api__resource__v1beta1__capacity_request_policy_range__get_packed_size
+                     (const K8s__Io__Api__Resource__V1beta1__CapacityRequestPolicyRange *message)
+{
+  assert(message->base.descriptor == &k8s__io__api__resource__v1beta1__capacity_request_policy_range__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t k8s__io__api__resource__v1beta1__capacity_request_policy_range__pack
+                     (const K8s__Io__Api__Resource__V1beta1__CapacityRequestPolicyRange *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &k8s__io__api__resource__v1beta1__capacity_request_policy_range__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t k8s__io__api__resource__v1beta1__capacity_request_policy_range__pack_to_buffer
+                     (const K8s__Io__Api__Resource__V1beta1__CapacityRequestPolicyRange *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &k8s__io__api__resource__v1beta1__capacity_request_policy_range__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+K8s__Io__Api__Resource__V1beta1__CapacityRequestPolicyRange *
+       k8s__io__api__resource__v1beta1__capacity_request_policy_range__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (K8s__Io__Api__Resource__V1beta1__CapacityRequestPolicyRange *)
+     protobuf_c_message_unpack (&k8s__io__api__resource__v1beta1__capacity_request_policy_range__descriptor,
+                                allocator, len, data);
+}
+void   k8s__io__api__resource__v1beta1__capacity_request_policy_range__free_unpacked
+                     (K8s__Io__Api__Resource__V1beta1__CapacityRequestPolicyRange *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &k8s__io__api__resource__v1beta1__capacity_request_policy_range__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   k8s__io__api__resource__v1beta1__capacity_requirements__requests_entry__init
+                     (K8s__Io__Api__Resource__V1beta1__CapacityRequirements__RequestsEntry         *message)
+{
+  static const K8s__Io__Api__Resource__V1beta1__CapacityRequirements__RequestsEntry init_value = K8S__IO__API__RESOURCE__V1BETA1__CAPACITY_REQUIREMENTS__REQUESTS_ENTRY__INIT;
+  *message = init_value;
+}
+void   k8s__io__api__resource__v1beta1__capacity_requirements__init
+                     (K8s__Io__Api__Resource__V1beta1__CapacityRequirements         *message)
+{
+  static const K8s__Io__Api__Resource__V1beta1__CapacityRequirements init_value = K8S__IO__API__RESOURCE__V1BETA1__CAPACITY_REQUIREMENTS__INIT;
+  *message = init_value;
+}
+size_t k8s__io__api__resource__v1beta1__capacity_requirements__get_packed_size
+                     (const K8s__Io__Api__Resource__V1beta1__CapacityRequirements *message)
+{
+  assert(message->base.descriptor == &k8s__io__api__resource__v1beta1__capacity_requirements__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t k8s__io__api__resource__v1beta1__capacity_requirements__pack
+                     (const K8s__Io__Api__Resource__V1beta1__CapacityRequirements *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &k8s__io__api__resource__v1beta1__capacity_requirements__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t k8s__io__api__resource__v1beta1__capacity_requirements__pack_to_buffer
+                     (const K8s__Io__Api__Resource__V1beta1__CapacityRequirements *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &k8s__io__api__resource__v1beta1__capacity_requirements__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+K8s__Io__Api__Resource__V1beta1__CapacityRequirements *
+       k8s__io__api__resource__v1beta1__capacity_requirements__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (K8s__Io__Api__Resource__V1beta1__CapacityRequirements *)
+     protobuf_c_message_unpack (&k8s__io__api__resource__v1beta1__capacity_requirements__descriptor,
+                                allocator, len, data);
+}
+void   k8s__io__api__resource__v1beta1__capacity_requirements__free_unpacked
+                     (K8s__Io__Api__Resource__V1beta1__CapacityRequirements *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &k8s__io__api__resource__v1beta1__capacity_requirements__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   k8s__io__api__resource__v1beta1__counter__init
+                     (K8s__Io__Api__Resource__V1beta1__Counter         *message)
+{
+  static const K8s__Io__Api__Resource__V1beta1__Counter init_value = K8S__IO__API__RESOURCE__V1BETA1__COUNTER__INIT;
+  *message = init_value;
+}
+size_t k8s__io__api__resource__v1beta1__counter__get_packed_size
+                     (const K8s__Io__Api__Resource__V1beta1__Counter *message)
+{
+  assert(message->base.descriptor == &k8s__io__api__resource__v1beta1__counter__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t k8s__io__api__resource__v1beta1__counter__pack
+                     (const K8s__Io__Api__Resource__V1beta1__Counter *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &k8s__io__api__resource__v1beta1__counter__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t k8s__io__api__resource__v1beta1__counter__pack_to_buffer
+                     (const K8s__Io__Api__Resource__V1beta1__Counter *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &k8s__io__api__resource__v1beta1__counter__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+K8s__Io__Api__Resource__V1beta1__Counter *
+       k8s__io__api__resource__v1beta1__counter__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (K8s__Io__Api__Resource__V1beta1__Counter *)
+     protobuf_c_message_unpack (&k8s__io__api__resource__v1beta1__counter__descriptor,
+                                allocator, len, data);
+}
+void   k8s__io__api__resource__v1beta1__counter__free_unpacked
+                     (K8s__Io__Api__Resource__V1beta1__Counter *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &k8s__io__api__resource__v1beta1__counter__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   k8s__io__api__resource__v1beta1__counter_set__counters_entry__init
+                     (K8s__Io__Api__Resource__V1beta1__CounterSet__CountersEntry         *message)
+{
+  static const K8s__Io__Api__Resource__V1beta1__CounterSet__CountersEntry init_value = K8S__IO__API__RESOURCE__V1BETA1__COUNTER_SET__COUNTERS_ENTRY__INIT;
+  *message = init_value;
+}
+void   k8s__io__api__resource__v1beta1__counter_set__init
+                     (K8s__Io__Api__Resource__V1beta1__CounterSet         *message)
+{
+  static const K8s__Io__Api__Resource__V1beta1__CounterSet init_value = K8S__IO__API__RESOURCE__V1BETA1__COUNTER_SET__INIT;
+  *message = init_value;
+}
+size_t k8s__io__api__resource__v1beta1__counter_set__get_packed_size
+                     (const K8s__Io__Api__Resource__V1beta1__CounterSet *message)
+{
+  assert(message->base.descriptor == &k8s__io__api__resource__v1beta1__counter_set__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t k8s__io__api__resource__v1beta1__counter_set__pack
+                     (const K8s__Io__Api__Resource__V1beta1__CounterSet *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &k8s__io__api__resource__v1beta1__counter_set__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t k8s__io__api__resource__v1beta1__counter_set__pack_to_buffer
+                     (const K8s__Io__Api__Resource__V1beta1__CounterSet *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &k8s__io__api__resource__v1beta1__counter_set__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+K8s__Io__Api__Resource__V1beta1__CounterSet *
+       k8s__io__api__resource__v1beta1__counter_set__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (K8s__Io__Api__Resource__V1beta1__CounterSet *)
+     protobuf_c_message_unpack (&k8s__io__api__resource__v1beta1__counter_set__descriptor,
+                                allocator, len, data);
+}
+void   k8s__io__api__resource__v1beta1__counter_set__free_unpacked
+                     (K8s__Io__Api__Resource__V1beta1__CounterSet *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &k8s__io__api__resource__v1beta1__counter_set__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
 void   k8s__io__api__resource__v1beta1__device__init
@@ -784,6 +1027,57 @@ void   k8s__io__api__resource__v1beta1__device_constraint__free_unpacked
   assert(message->base.descriptor == &k8s__io__api__resource__v1beta1__device_constraint__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+void   k8s__io__api__resource__v1beta1__device_counter_consumption__counters_entry__init
+                     (K8s__Io__Api__Resource__V1beta1__DeviceCounterConsumption__CountersEntry         *message)
+{
+  static const K8s__Io__Api__Resource__V1beta1__DeviceCounterConsumption__CountersEntry init_value = K8S__IO__API__RESOURCE__V1BETA1__DEVICE_COUNTER_CONSUMPTION__COUNTERS_ENTRY__INIT;
+  *message = init_value;
+}
+void   k8s__io__api__resource__v1beta1__device_counter_consumption__init
+                     (K8s__Io__Api__Resource__V1beta1__DeviceCounterConsumption         *message)
+{
+  static const K8s__Io__Api__Resource__V1beta1__DeviceCounterConsumption init_value = K8S__IO__API__RESOURCE__V1BETA1__DEVICE_COUNTER_CONSUMPTION__INIT;
+  *message = init_value;
+}
+size_t k8s__io__api__resource__v1beta1__device_counter_consumption__get_packed_size
+                     (const K8s__Io__Api__Resource__V1beta1__DeviceCounterConsumption *message)
+{
+  assert(message->base.descriptor == &k8s__io__api__resource__v1beta1__device_counter_consumption__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t k8s__io__api__resource__v1beta1__device_counter_consumption__pack
+                     (const K8s__Io__Api__Resource__V1beta1__DeviceCounterConsumption *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &k8s__io__api__resource__v1beta1__device_counter_consumption__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t k8s__io__api__resource__v1beta1__device_counter_consumption__pack_to_buffer
+                     (const K8s__Io__Api__Resource__V1beta1__DeviceCounterConsumption *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &k8s__io__api__resource__v1beta1__device_counter_consumption__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+K8s__Io__Api__Resource__V1beta1__DeviceCounterConsumption *
+       k8s__io__api__resource__v1beta1__device_counter_consumption__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (K8s__Io__Api__Resource__V1beta1__DeviceCounterConsumption *)
+     protobuf_c_message_unpack (&k8s__io__api__resource__v1beta1__device_counter_consumption__descriptor,
+                                allocator, len, data);
+}
+void   k8s__io__api__resource__v1beta1__device_counter_consumption__free_unpacked
+                     (K8s__Io__Api__Resource__V1beta1__DeviceCounterConsumption *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &k8s__io__api__resource__v1beta1__device_counter_consumption__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 void   k8s__io__api__resource__v1beta1__device_request__init
                      (K8s__Io__Api__Resource__V1beta1__DeviceRequest         *message)
 {
@@ -828,6 +1122,12 @@ void   k8s__io__api__resource__v1beta1__device_request__free_unpacked
     return;
   assert(message->base.descriptor == &k8s__io__api__resource__v1beta1__device_request__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   k8s__io__api__resource__v1beta1__device_request_allocation_result__consumed_capacity_entry__init
+                     (K8s__Io__Api__Resource__V1beta1__DeviceRequestAllocationResult__ConsumedCapacityEntry         *message)
+{
+  static const K8s__Io__Api__Resource__V1beta1__DeviceRequestAllocationResult__ConsumedCapacityEntry init_value = K8S__IO__API__RESOURCE__V1BETA1__DEVICE_REQUEST_ALLOCATION_RESULT__CONSUMED_CAPACITY_ENTRY__INIT;
+  *message = init_value;
 }
 void   k8s__io__api__resource__v1beta1__device_request_allocation_result__init
                      (K8s__Io__Api__Resource__V1beta1__DeviceRequestAllocationResult         *message)
@@ -919,6 +1219,141 @@ void   k8s__io__api__resource__v1beta1__device_selector__free_unpacked
   assert(message->base.descriptor == &k8s__io__api__resource__v1beta1__device_selector__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+void   k8s__io__api__resource__v1beta1__device_sub_request__init
+                     (K8s__Io__Api__Resource__V1beta1__DeviceSubRequest         *message)
+{
+  static const K8s__Io__Api__Resource__V1beta1__DeviceSubRequest init_value = K8S__IO__API__RESOURCE__V1BETA1__DEVICE_SUB_REQUEST__INIT;
+  *message = init_value;
+}
+size_t k8s__io__api__resource__v1beta1__device_sub_request__get_packed_size
+                     (const K8s__Io__Api__Resource__V1beta1__DeviceSubRequest *message)
+{
+  assert(message->base.descriptor == &k8s__io__api__resource__v1beta1__device_sub_request__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t k8s__io__api__resource__v1beta1__device_sub_request__pack
+                     (const K8s__Io__Api__Resource__V1beta1__DeviceSubRequest *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &k8s__io__api__resource__v1beta1__device_sub_request__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t k8s__io__api__resource__v1beta1__device_sub_request__pack_to_buffer
+                     (const K8s__Io__Api__Resource__V1beta1__DeviceSubRequest *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &k8s__io__api__resource__v1beta1__device_sub_request__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+K8s__Io__Api__Resource__V1beta1__DeviceSubRequest *
+       k8s__io__api__resource__v1beta1__device_sub_request__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (K8s__Io__Api__Resource__V1beta1__DeviceSubRequest *)
+     protobuf_c_message_unpack (&k8s__io__api__resource__v1beta1__device_sub_request__descriptor,
+                                allocator, len, data);
+}
+void   k8s__io__api__resource__v1beta1__device_sub_request__free_unpacked
+                     (K8s__Io__Api__Resource__V1beta1__DeviceSubRequest *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &k8s__io__api__resource__v1beta1__device_sub_request__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   k8s__io__api__resource__v1beta1__device_taint__init
+                     (K8s__Io__Api__Resource__V1beta1__DeviceTaint         *message)
+{
+  static const K8s__Io__Api__Resource__V1beta1__DeviceTaint init_value = K8S__IO__API__RESOURCE__V1BETA1__DEVICE_TAINT__INIT;
+  *message = init_value;
+}
+size_t k8s__io__api__resource__v1beta1__device_taint__get_packed_size
+                     (const K8s__Io__Api__Resource__V1beta1__DeviceTaint *message)
+{
+  assert(message->base.descriptor == &k8s__io__api__resource__v1beta1__device_taint__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t k8s__io__api__resource__v1beta1__device_taint__pack
+                     (const K8s__Io__Api__Resource__V1beta1__DeviceTaint *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &k8s__io__api__resource__v1beta1__device_taint__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t k8s__io__api__resource__v1beta1__device_taint__pack_to_buffer
+                     (const K8s__Io__Api__Resource__V1beta1__DeviceTaint *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &k8s__io__api__resource__v1beta1__device_taint__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+K8s__Io__Api__Resource__V1beta1__DeviceTaint *
+       k8s__io__api__resource__v1beta1__device_taint__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (K8s__Io__Api__Resource__V1beta1__DeviceTaint *)
+     protobuf_c_message_unpack (&k8s__io__api__resource__v1beta1__device_taint__descriptor,
+                                allocator, len, data);
+}
+void   k8s__io__api__resource__v1beta1__device_taint__free_unpacked
+                     (K8s__Io__Api__Resource__V1beta1__DeviceTaint *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &k8s__io__api__resource__v1beta1__device_taint__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   k8s__io__api__resource__v1beta1__device_toleration__init
+                     (K8s__Io__Api__Resource__V1beta1__DeviceToleration         *message)
+{
+  static const K8s__Io__Api__Resource__V1beta1__DeviceToleration init_value = K8S__IO__API__RESOURCE__V1BETA1__DEVICE_TOLERATION__INIT;
+  *message = init_value;
+}
+size_t k8s__io__api__resource__v1beta1__device_toleration__get_packed_size
+                     (const K8s__Io__Api__Resource__V1beta1__DeviceToleration *message)
+{
+  assert(message->base.descriptor == &k8s__io__api__resource__v1beta1__device_toleration__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t k8s__io__api__resource__v1beta1__device_toleration__pack
+                     (const K8s__Io__Api__Resource__V1beta1__DeviceToleration *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &k8s__io__api__resource__v1beta1__device_toleration__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t k8s__io__api__resource__v1beta1__device_toleration__pack_to_buffer
+                     (const K8s__Io__Api__Resource__V1beta1__DeviceToleration *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &k8s__io__api__resource__v1beta1__device_toleration__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+K8s__Io__Api__Resource__V1beta1__DeviceToleration *
+       k8s__io__api__resource__v1beta1__device_toleration__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (K8s__Io__Api__Resource__V1beta1__DeviceToleration *)
+     protobuf_c_message_unpack (&k8s__io__api__resource__v1beta1__device_toleration__descriptor,
+                                allocator, len, data);
+}
+void   k8s__io__api__resource__v1beta1__device_toleration__free_unpacked
+                     (K8s__Io__Api__Resource__V1beta1__DeviceToleration *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &k8s__io__api__resource__v1beta1__device_toleration__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 void   k8s__io__api__resource__v1beta1__network_device_data__init
                      (K8s__Io__Api__Resource__V1beta1__NetworkDeviceData         *message)
 {
@@ -962,6 +1397,51 @@ void   k8s__io__api__resource__v1beta1__network_device_data__free_unpacked
   if(!message)
     return;
   assert(message->base.descriptor == &k8s__io__api__resource__v1beta1__network_device_data__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   k8s__io__api__resource__v1beta1__node_allocatable_resource_mapping__init
+                     (K8s__Io__Api__Resource__V1beta1__NodeAllocatableResourceMapping         *message)
+{
+  static const K8s__Io__Api__Resource__V1beta1__NodeAllocatableResourceMapping init_value = K8S__IO__API__RESOURCE__V1BETA1__NODE_ALLOCATABLE_RESOURCE_MAPPING__INIT;
+  *message = init_value;
+}
+size_t k8s__io__api__resource__v1beta1__node_allocatable_resource_mapping__get_packed_size
+                     (const K8s__Io__Api__Resource__V1beta1__NodeAllocatableResourceMapping *message)
+{
+  assert(message->base.descriptor == &k8s__io__api__resource__v1beta1__node_allocatable_resource_mapping__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t k8s__io__api__resource__v1beta1__node_allocatable_resource_mapping__pack
+                     (const K8s__Io__Api__Resource__V1beta1__NodeAllocatableResourceMapping *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &k8s__io__api__resource__v1beta1__node_allocatable_resource_mapping__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t k8s__io__api__resource__v1beta1__node_allocatable_resource_mapping__pack_to_buffer
+                     (const K8s__Io__Api__Resource__V1beta1__NodeAllocatableResourceMapping *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &k8s__io__api__resource__v1beta1__node_allocatable_resource_mapping__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+K8s__Io__Api__Resource__V1beta1__NodeAllocatableResourceMapping *
+       k8s__io__api__resource__v1beta1__node_allocatable_resource_mapping__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (K8s__Io__Api__Resource__V1beta1__NodeAllocatableResourceMapping *)
+     protobuf_c_message_unpack (&k8s__io__api__resource__v1beta1__node_allocatable_resource_mapping__descriptor,
+                                allocator, len, data);
+}
+void   k8s__io__api__resource__v1beta1__node_allocatable_resource_mapping__free_unpacked
+                     (K8s__Io__Api__Resource__V1beta1__NodeAllocatableResourceMapping *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &k8s__io__api__resource__v1beta1__node_allocatable_resource_mapping__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
 void   k8s__io__api__resource__v1beta1__opaque_device_configuration__init
@@ -1549,7 +2029,7 @@ void   k8s__io__api__resource__v1beta1__resource_slice_spec__free_unpacked
   assert(message->base.descriptor == &k8s__io__api__resource__v1beta1__resource_slice_spec__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
-static const ProtobufCFieldDescriptor k8s__io__api__resource__v1beta1__allocated_device_status__field_descriptors[6] =
+static const ProtobufCFieldDescriptor k8s__io__api__resource__v1beta1__allocated_device_status__field_descriptors[7] =
 {
   {
     "driver",
@@ -1623,6 +2103,18 @@ static const ProtobufCFieldDescriptor k8s__io__api__resource__v1beta1__allocated
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "shareID",
+    7,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Resource__V1beta1__AllocatedDeviceStatus, shareid),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned k8s__io__api__resource__v1beta1__allocated_device_status__field_indices_by_name[] = {
   3,   /* field[3] = conditions */
@@ -1631,11 +2123,12 @@ static const unsigned k8s__io__api__resource__v1beta1__allocated_device_status__
   0,   /* field[0] = driver */
   5,   /* field[5] = networkData */
   1,   /* field[1] = pool */
+  6,   /* field[6] = shareID */
 };
 static const ProtobufCIntRange k8s__io__api__resource__v1beta1__allocated_device_status__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 6 }
+  { 0, 7 }
 };
 const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__allocated_device_status__descriptor =
 {
@@ -1645,14 +2138,14 @@ const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__allocated_devi
   "K8s__Io__Api__Resource__V1beta1__AllocatedDeviceStatus",
   "k8s.io.api.resource.v1beta1",
   sizeof(K8s__Io__Api__Resource__V1beta1__AllocatedDeviceStatus),
-  6,
+  7,
   k8s__io__api__resource__v1beta1__allocated_device_status__field_descriptors,
   k8s__io__api__resource__v1beta1__allocated_device_status__field_indices_by_name,
   1,  k8s__io__api__resource__v1beta1__allocated_device_status__number_ranges,
   (ProtobufCMessageInit) k8s__io__api__resource__v1beta1__allocated_device_status__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor k8s__io__api__resource__v1beta1__allocation_result__field_descriptors[2] =
+static const ProtobufCFieldDescriptor k8s__io__api__resource__v1beta1__allocation_result__field_descriptors[3] =
 {
   {
     "devices",
@@ -1678,16 +2171,30 @@ static const ProtobufCFieldDescriptor k8s__io__api__resource__v1beta1__allocatio
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "allocationTimestamp",
+    5,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Resource__V1beta1__AllocationResult, allocationtimestamp),
+    &k8s__io__apimachinery__pkg__apis__meta__v1__time__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned k8s__io__api__resource__v1beta1__allocation_result__field_indices_by_name[] = {
+  2,   /* field[2] = allocationTimestamp */
   0,   /* field[0] = devices */
   1,   /* field[1] = nodeSelector */
 };
-static const ProtobufCIntRange k8s__io__api__resource__v1beta1__allocation_result__number_ranges[2 + 1] =
+static const ProtobufCIntRange k8s__io__api__resource__v1beta1__allocation_result__number_ranges[3 + 1] =
 {
   { 1, 0 },
   { 3, 1 },
-  { 0, 2 }
+  { 5, 2 },
+  { 0, 3 }
 };
 const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__allocation_result__descriptor =
 {
@@ -1697,10 +2204,10 @@ const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__allocation_res
   "K8s__Io__Api__Resource__V1beta1__AllocationResult",
   "k8s.io.api.resource.v1beta1",
   sizeof(K8s__Io__Api__Resource__V1beta1__AllocationResult),
-  2,
+  3,
   k8s__io__api__resource__v1beta1__allocation_result__field_descriptors,
   k8s__io__api__resource__v1beta1__allocation_result__field_indices_by_name,
-  2,  k8s__io__api__resource__v1beta1__allocation_result__number_ranges,
+  3,  k8s__io__api__resource__v1beta1__allocation_result__number_ranges,
   (ProtobufCMessageInit) k8s__io__api__resource__v1beta1__allocation_result__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -1806,7 +2313,58 @@ const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__basic_device__
   (ProtobufCMessageInit) k8s__io__api__resource__v1beta1__basic_device__capacity_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor k8s__io__api__resource__v1beta1__basic_device__field_descriptors[2] =
+static const ProtobufCFieldDescriptor k8s__io__api__resource__v1beta1__basic_device__node_allocatable_resource_mappings_entry__field_descriptors[2] =
+{
+  {
+    "key",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Resource__V1beta1__BasicDevice__NodeAllocatableResourceMappingsEntry, key),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "value",
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Resource__V1beta1__BasicDevice__NodeAllocatableResourceMappingsEntry, value),
+    &k8s__io__api__resource__v1beta1__node_allocatable_resource_mapping__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned k8s__io__api__resource__v1beta1__basic_device__node_allocatable_resource_mappings_entry__field_indices_by_name[] = {
+  0,   /* field[0] = key */
+  1,   /* field[1] = value */
+};
+static const ProtobufCIntRange k8s__io__api__resource__v1beta1__basic_device__node_allocatable_resource_mappings_entry__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__basic_device__node_allocatable_resource_mappings_entry__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "k8s.io.api.resource.v1beta1.BasicDevice.NodeAllocatableResourceMappingsEntry",
+  "NodeAllocatableResourceMappingsEntry",
+  "K8s__Io__Api__Resource__V1beta1__BasicDevice__NodeAllocatableResourceMappingsEntry",
+  "k8s.io.api.resource.v1beta1",
+  sizeof(K8s__Io__Api__Resource__V1beta1__BasicDevice__NodeAllocatableResourceMappingsEntry),
+  2,
+  k8s__io__api__resource__v1beta1__basic_device__node_allocatable_resource_mappings_entry__field_descriptors,
+  k8s__io__api__resource__v1beta1__basic_device__node_allocatable_resource_mappings_entry__field_indices_by_name,
+  1,  k8s__io__api__resource__v1beta1__basic_device__node_allocatable_resource_mappings_entry__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__resource__v1beta1__basic_device__node_allocatable_resource_mappings_entry__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor k8s__io__api__resource__v1beta1__basic_device__field_descriptors[12] =
 {
   {
     "attributes",
@@ -1832,15 +2390,145 @@ static const ProtobufCFieldDescriptor k8s__io__api__resource__v1beta1__basic_dev
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "consumesCounters",
+    3,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(K8s__Io__Api__Resource__V1beta1__BasicDevice, n_consumescounters),
+    offsetof(K8s__Io__Api__Resource__V1beta1__BasicDevice, consumescounters),
+    &k8s__io__api__resource__v1beta1__device_counter_consumption__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "nodeName",
+    4,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Resource__V1beta1__BasicDevice, nodename),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "nodeSelector",
+    5,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Resource__V1beta1__BasicDevice, nodeselector),
+    &k8s__io__api__core__v1__node_selector__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "allNodes",
+    6,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(K8s__Io__Api__Resource__V1beta1__BasicDevice, has_allnodes),
+    offsetof(K8s__Io__Api__Resource__V1beta1__BasicDevice, allnodes),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "taints",
+    7,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(K8s__Io__Api__Resource__V1beta1__BasicDevice, n_taints),
+    offsetof(K8s__Io__Api__Resource__V1beta1__BasicDevice, taints),
+    &k8s__io__api__resource__v1beta1__device_taint__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "bindsToNode",
+    8,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(K8s__Io__Api__Resource__V1beta1__BasicDevice, has_bindstonode),
+    offsetof(K8s__Io__Api__Resource__V1beta1__BasicDevice, bindstonode),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "bindingConditions",
+    9,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_STRING,
+    offsetof(K8s__Io__Api__Resource__V1beta1__BasicDevice, n_bindingconditions),
+    offsetof(K8s__Io__Api__Resource__V1beta1__BasicDevice, bindingconditions),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "bindingFailureConditions",
+    10,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_STRING,
+    offsetof(K8s__Io__Api__Resource__V1beta1__BasicDevice, n_bindingfailureconditions),
+    offsetof(K8s__Io__Api__Resource__V1beta1__BasicDevice, bindingfailureconditions),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "allowMultipleAllocations",
+    11,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(K8s__Io__Api__Resource__V1beta1__BasicDevice, has_allowmultipleallocations),
+    offsetof(K8s__Io__Api__Resource__V1beta1__BasicDevice, allowmultipleallocations),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "nodeAllocatableResourceMappings",
+    12,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(K8s__Io__Api__Resource__V1beta1__BasicDevice, n_nodeallocatableresourcemappings),
+    offsetof(K8s__Io__Api__Resource__V1beta1__BasicDevice, nodeallocatableresourcemappings),
+    &k8s__io__api__resource__v1beta1__basic_device__node_allocatable_resource_mappings_entry__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned k8s__io__api__resource__v1beta1__basic_device__field_indices_by_name[] = {
+  5,   /* field[5] = allNodes */
+  10,   /* field[10] = allowMultipleAllocations */
   0,   /* field[0] = attributes */
+  8,   /* field[8] = bindingConditions */
+  9,   /* field[9] = bindingFailureConditions */
+  7,   /* field[7] = bindsToNode */
   1,   /* field[1] = capacity */
+  2,   /* field[2] = consumesCounters */
+  11,   /* field[11] = nodeAllocatableResourceMappings */
+  3,   /* field[3] = nodeName */
+  4,   /* field[4] = nodeSelector */
+  6,   /* field[6] = taints */
 };
 static const ProtobufCIntRange k8s__io__api__resource__v1beta1__basic_device__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 2 }
+  { 0, 12 }
 };
 const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__basic_device__descriptor =
 {
@@ -1850,7 +2538,7 @@ const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__basic_device__
   "K8s__Io__Api__Resource__V1beta1__BasicDevice",
   "k8s.io.api.resource.v1beta1",
   sizeof(K8s__Io__Api__Resource__V1beta1__BasicDevice),
-  2,
+  12,
   k8s__io__api__resource__v1beta1__basic_device__field_descriptors,
   k8s__io__api__resource__v1beta1__basic_device__field_indices_by_name,
   1,  k8s__io__api__resource__v1beta1__basic_device__number_ranges,
@@ -1893,6 +2581,364 @@ const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__celdevice_sele
   k8s__io__api__resource__v1beta1__celdevice_selector__field_indices_by_name,
   1,  k8s__io__api__resource__v1beta1__celdevice_selector__number_ranges,
   (ProtobufCMessageInit) k8s__io__api__resource__v1beta1__celdevice_selector__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor k8s__io__api__resource__v1beta1__capacity_request_policy__field_descriptors[3] =
+{
+  {
+    "default",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Resource__V1beta1__CapacityRequestPolicy, default_),
+    &k8s__io__apimachinery__pkg__api__resource__quantity__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "validValues",
+    3,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(K8s__Io__Api__Resource__V1beta1__CapacityRequestPolicy, n_validvalues),
+    offsetof(K8s__Io__Api__Resource__V1beta1__CapacityRequestPolicy, validvalues),
+    &k8s__io__apimachinery__pkg__api__resource__quantity__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "validRange",
+    4,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Resource__V1beta1__CapacityRequestPolicy, validrange),
+    &k8s__io__api__resource__v1beta1__capacity_request_policy_range__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned k8s__io__api__resource__v1beta1__capacity_request_policy__field_indices_by_name[] = {
+  0,   /* field[0] = default */
+  2,   /* field[2] = validRange */
+  1,   /* field[1] = validValues */
+};
+static const ProtobufCIntRange k8s__io__api__resource__v1beta1__capacity_request_policy__number_ranges[2 + 1] =
+{
+  { 1, 0 },
+  { 3, 1 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__capacity_request_policy__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "k8s.io.api.resource.v1beta1.CapacityRequestPolicy",
+  "CapacityRequestPolicy",
+  "K8s__Io__Api__Resource__V1beta1__CapacityRequestPolicy",
+  "k8s.io.api.resource.v1beta1",
+  sizeof(K8s__Io__Api__Resource__V1beta1__CapacityRequestPolicy),
+  3,
+  k8s__io__api__resource__v1beta1__capacity_request_policy__field_descriptors,
+  k8s__io__api__resource__v1beta1__capacity_request_policy__field_indices_by_name,
+  2,  k8s__io__api__resource__v1beta1__capacity_request_policy__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__resource__v1beta1__capacity_request_policy__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor k8s__io__api__resource__v1beta1__capacity_request_policy_range__field_descriptors[3] =
+{
+  {
+    "min",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Resource__V1beta1__CapacityRequestPolicyRange, min),
+    &k8s__io__apimachinery__pkg__api__resource__quantity__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "max",
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Resource__V1beta1__CapacityRequestPolicyRange, max),
+    &k8s__io__apimachinery__pkg__api__resource__quantity__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "step",
+    3,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Resource__V1beta1__CapacityRequestPolicyRange, step),
+    &k8s__io__apimachinery__pkg__api__resource__quantity__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned k8s__io__api__resource__v1beta1__capacity_request_policy_range__field_indices_by_name[] = {
+  1,   /* field[1] = max */
+  0,   /* field[0] = min */
+  2,   /* field[2] = step */
+};
+static const ProtobufCIntRange k8s__io__api__resource__v1beta1__capacity_request_policy_range__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__capacity_request_policy_range__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "k8s.io.api.resource.v1beta1.CapacityRequestPolicyRange",
+  "CapacityRequestPolicyRange",
+  "K8s__Io__Api__Resource__V1beta1__CapacityRequestPolicyRange",
+  "k8s.io.api.resource.v1beta1",
+  sizeof(K8s__Io__Api__Resource__V1beta1__CapacityRequestPolicyRange),
+  3,
+  k8s__io__api__resource__v1beta1__capacity_request_policy_range__field_descriptors,
+  k8s__io__api__resource__v1beta1__capacity_request_policy_range__field_indices_by_name,
+  1,  k8s__io__api__resource__v1beta1__capacity_request_policy_range__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__resource__v1beta1__capacity_request_policy_range__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor k8s__io__api__resource__v1beta1__capacity_requirements__requests_entry__field_descriptors[2] =
+{
+  {
+    "key",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Resource__V1beta1__CapacityRequirements__RequestsEntry, key),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "value",
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Resource__V1beta1__CapacityRequirements__RequestsEntry, value),
+    &k8s__io__apimachinery__pkg__api__resource__quantity__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned k8s__io__api__resource__v1beta1__capacity_requirements__requests_entry__field_indices_by_name[] = {
+  0,   /* field[0] = key */
+  1,   /* field[1] = value */
+};
+static const ProtobufCIntRange k8s__io__api__resource__v1beta1__capacity_requirements__requests_entry__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__capacity_requirements__requests_entry__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "k8s.io.api.resource.v1beta1.CapacityRequirements.RequestsEntry",
+  "RequestsEntry",
+  "K8s__Io__Api__Resource__V1beta1__CapacityRequirements__RequestsEntry",
+  "k8s.io.api.resource.v1beta1",
+  sizeof(K8s__Io__Api__Resource__V1beta1__CapacityRequirements__RequestsEntry),
+  2,
+  k8s__io__api__resource__v1beta1__capacity_requirements__requests_entry__field_descriptors,
+  k8s__io__api__resource__v1beta1__capacity_requirements__requests_entry__field_indices_by_name,
+  1,  k8s__io__api__resource__v1beta1__capacity_requirements__requests_entry__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__resource__v1beta1__capacity_requirements__requests_entry__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor k8s__io__api__resource__v1beta1__capacity_requirements__field_descriptors[1] =
+{
+  {
+    "requests",
+    1,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(K8s__Io__Api__Resource__V1beta1__CapacityRequirements, n_requests),
+    offsetof(K8s__Io__Api__Resource__V1beta1__CapacityRequirements, requests),
+    &k8s__io__api__resource__v1beta1__capacity_requirements__requests_entry__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned k8s__io__api__resource__v1beta1__capacity_requirements__field_indices_by_name[] = {
+  0,   /* field[0] = requests */
+};
+static const ProtobufCIntRange k8s__io__api__resource__v1beta1__capacity_requirements__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__capacity_requirements__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "k8s.io.api.resource.v1beta1.CapacityRequirements",
+  "CapacityRequirements",
+  "K8s__Io__Api__Resource__V1beta1__CapacityRequirements",
+  "k8s.io.api.resource.v1beta1",
+  sizeof(K8s__Io__Api__Resource__V1beta1__CapacityRequirements),
+  1,
+  k8s__io__api__resource__v1beta1__capacity_requirements__field_descriptors,
+  k8s__io__api__resource__v1beta1__capacity_requirements__field_indices_by_name,
+  1,  k8s__io__api__resource__v1beta1__capacity_requirements__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__resource__v1beta1__capacity_requirements__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor k8s__io__api__resource__v1beta1__counter__field_descriptors[1] =
+{
+  {
+    "value",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Resource__V1beta1__Counter, value),
+    &k8s__io__apimachinery__pkg__api__resource__quantity__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned k8s__io__api__resource__v1beta1__counter__field_indices_by_name[] = {
+  0,   /* field[0] = value */
+};
+static const ProtobufCIntRange k8s__io__api__resource__v1beta1__counter__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__counter__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "k8s.io.api.resource.v1beta1.Counter",
+  "Counter",
+  "K8s__Io__Api__Resource__V1beta1__Counter",
+  "k8s.io.api.resource.v1beta1",
+  sizeof(K8s__Io__Api__Resource__V1beta1__Counter),
+  1,
+  k8s__io__api__resource__v1beta1__counter__field_descriptors,
+  k8s__io__api__resource__v1beta1__counter__field_indices_by_name,
+  1,  k8s__io__api__resource__v1beta1__counter__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__resource__v1beta1__counter__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor k8s__io__api__resource__v1beta1__counter_set__counters_entry__field_descriptors[2] =
+{
+  {
+    "key",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Resource__V1beta1__CounterSet__CountersEntry, key),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "value",
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Resource__V1beta1__CounterSet__CountersEntry, value),
+    &k8s__io__api__resource__v1beta1__counter__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned k8s__io__api__resource__v1beta1__counter_set__counters_entry__field_indices_by_name[] = {
+  0,   /* field[0] = key */
+  1,   /* field[1] = value */
+};
+static const ProtobufCIntRange k8s__io__api__resource__v1beta1__counter_set__counters_entry__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__counter_set__counters_entry__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "k8s.io.api.resource.v1beta1.CounterSet.CountersEntry",
+  "CountersEntry",
+  "K8s__Io__Api__Resource__V1beta1__CounterSet__CountersEntry",
+  "k8s.io.api.resource.v1beta1",
+  sizeof(K8s__Io__Api__Resource__V1beta1__CounterSet__CountersEntry),
+  2,
+  k8s__io__api__resource__v1beta1__counter_set__counters_entry__field_descriptors,
+  k8s__io__api__resource__v1beta1__counter_set__counters_entry__field_indices_by_name,
+  1,  k8s__io__api__resource__v1beta1__counter_set__counters_entry__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__resource__v1beta1__counter_set__counters_entry__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor k8s__io__api__resource__v1beta1__counter_set__field_descriptors[2] =
+{
+  {
+    "name",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Resource__V1beta1__CounterSet, name),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "counters",
+    2,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(K8s__Io__Api__Resource__V1beta1__CounterSet, n_counters),
+    offsetof(K8s__Io__Api__Resource__V1beta1__CounterSet, counters),
+    &k8s__io__api__resource__v1beta1__counter_set__counters_entry__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned k8s__io__api__resource__v1beta1__counter_set__field_indices_by_name[] = {
+  1,   /* field[1] = counters */
+  0,   /* field[0] = name */
+};
+static const ProtobufCIntRange k8s__io__api__resource__v1beta1__counter_set__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__counter_set__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "k8s.io.api.resource.v1beta1.CounterSet",
+  "CounterSet",
+  "K8s__Io__Api__Resource__V1beta1__CounterSet",
+  "k8s.io.api.resource.v1beta1",
+  sizeof(K8s__Io__Api__Resource__V1beta1__CounterSet),
+  2,
+  k8s__io__api__resource__v1beta1__counter_set__field_descriptors,
+  k8s__io__api__resource__v1beta1__counter_set__field_indices_by_name,
+  1,  k8s__io__api__resource__v1beta1__counter_set__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__resource__v1beta1__counter_set__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor k8s__io__api__resource__v1beta1__device__field_descriptors[2] =
@@ -2061,7 +3107,7 @@ const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__device_allocat
   (ProtobufCMessageInit) k8s__io__api__resource__v1beta1__device_allocation_result__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor k8s__io__api__resource__v1beta1__device_attribute__field_descriptors[4] =
+static const ProtobufCFieldDescriptor k8s__io__api__resource__v1beta1__device_attribute__field_descriptors[8] =
 {
   {
     "intValue",
@@ -2111,17 +3157,69 @@ static const ProtobufCFieldDescriptor k8s__io__api__resource__v1beta1__device_at
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "ints",
+    6,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_INT64,
+    offsetof(K8s__Io__Api__Resource__V1beta1__DeviceAttribute, n_ints),
+    offsetof(K8s__Io__Api__Resource__V1beta1__DeviceAttribute, ints),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "bools",
+    7,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(K8s__Io__Api__Resource__V1beta1__DeviceAttribute, n_bools),
+    offsetof(K8s__Io__Api__Resource__V1beta1__DeviceAttribute, bools),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "strings",
+    8,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_STRING,
+    offsetof(K8s__Io__Api__Resource__V1beta1__DeviceAttribute, n_strings),
+    offsetof(K8s__Io__Api__Resource__V1beta1__DeviceAttribute, strings),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "versions",
+    9,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_STRING,
+    offsetof(K8s__Io__Api__Resource__V1beta1__DeviceAttribute, n_versions),
+    offsetof(K8s__Io__Api__Resource__V1beta1__DeviceAttribute, versions),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned k8s__io__api__resource__v1beta1__device_attribute__field_indices_by_name[] = {
   1,   /* field[1] = boolValue */
+  5,   /* field[5] = bools */
   0,   /* field[0] = intValue */
+  4,   /* field[4] = ints */
   2,   /* field[2] = stringValue */
+  6,   /* field[6] = strings */
   3,   /* field[3] = versionValue */
+  7,   /* field[7] = versions */
 };
 static const ProtobufCIntRange k8s__io__api__resource__v1beta1__device_attribute__number_ranges[1 + 1] =
 {
   { 2, 0 },
-  { 0, 4 }
+  { 0, 8 }
 };
 const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__device_attribute__descriptor =
 {
@@ -2131,14 +3229,14 @@ const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__device_attribu
   "K8s__Io__Api__Resource__V1beta1__DeviceAttribute",
   "k8s.io.api.resource.v1beta1",
   sizeof(K8s__Io__Api__Resource__V1beta1__DeviceAttribute),
-  4,
+  8,
   k8s__io__api__resource__v1beta1__device_attribute__field_descriptors,
   k8s__io__api__resource__v1beta1__device_attribute__field_indices_by_name,
   1,  k8s__io__api__resource__v1beta1__device_attribute__number_ranges,
   (ProtobufCMessageInit) k8s__io__api__resource__v1beta1__device_attribute__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor k8s__io__api__resource__v1beta1__device_capacity__field_descriptors[1] =
+static const ProtobufCFieldDescriptor k8s__io__api__resource__v1beta1__device_capacity__field_descriptors[2] =
 {
   {
     "value",
@@ -2152,14 +3250,27 @@ static const ProtobufCFieldDescriptor k8s__io__api__resource__v1beta1__device_ca
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "requestPolicy",
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Resource__V1beta1__DeviceCapacity, requestpolicy),
+    &k8s__io__api__resource__v1beta1__capacity_request_policy__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned k8s__io__api__resource__v1beta1__device_capacity__field_indices_by_name[] = {
+  1,   /* field[1] = requestPolicy */
   0,   /* field[0] = value */
 };
 static const ProtobufCIntRange k8s__io__api__resource__v1beta1__device_capacity__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 1 }
+  { 0, 2 }
 };
 const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__device_capacity__descriptor =
 {
@@ -2169,7 +3280,7 @@ const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__device_capacit
   "K8s__Io__Api__Resource__V1beta1__DeviceCapacity",
   "k8s.io.api.resource.v1beta1",
   sizeof(K8s__Io__Api__Resource__V1beta1__DeviceCapacity),
-  1,
+  2,
   k8s__io__api__resource__v1beta1__device_capacity__field_descriptors,
   k8s__io__api__resource__v1beta1__device_capacity__field_indices_by_name,
   1,  k8s__io__api__resource__v1beta1__device_capacity__number_ranges,
@@ -2431,7 +3542,7 @@ const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__device_class_l
   (ProtobufCMessageInit) k8s__io__api__resource__v1beta1__device_class_list__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor k8s__io__api__resource__v1beta1__device_class_spec__field_descriptors[2] =
+static const ProtobufCFieldDescriptor k8s__io__api__resource__v1beta1__device_class_spec__field_descriptors[3] =
 {
   {
     "selectors",
@@ -2457,15 +3568,29 @@ static const ProtobufCFieldDescriptor k8s__io__api__resource__v1beta1__device_cl
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "extendedResourceName",
+    4,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Resource__V1beta1__DeviceClassSpec, extendedresourcename),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned k8s__io__api__resource__v1beta1__device_class_spec__field_indices_by_name[] = {
   1,   /* field[1] = config */
+  2,   /* field[2] = extendedResourceName */
   0,   /* field[0] = selectors */
 };
-static const ProtobufCIntRange k8s__io__api__resource__v1beta1__device_class_spec__number_ranges[1 + 1] =
+static const ProtobufCIntRange k8s__io__api__resource__v1beta1__device_class_spec__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 2 }
+  { 4, 2 },
+  { 0, 3 }
 };
 const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__device_class_spec__descriptor =
 {
@@ -2475,10 +3600,10 @@ const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__device_class_s
   "K8s__Io__Api__Resource__V1beta1__DeviceClassSpec",
   "k8s.io.api.resource.v1beta1",
   sizeof(K8s__Io__Api__Resource__V1beta1__DeviceClassSpec),
-  2,
+  3,
   k8s__io__api__resource__v1beta1__device_class_spec__field_descriptors,
   k8s__io__api__resource__v1beta1__device_class_spec__field_indices_by_name,
-  1,  k8s__io__api__resource__v1beta1__device_class_spec__number_ranges,
+  2,  k8s__io__api__resource__v1beta1__device_class_spec__number_ranges,
   (ProtobufCMessageInit) k8s__io__api__resource__v1beta1__device_class_spec__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -2520,7 +3645,7 @@ const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__device_configu
   (ProtobufCMessageInit) k8s__io__api__resource__v1beta1__device_configuration__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor k8s__io__api__resource__v1beta1__device_constraint__field_descriptors[2] =
+static const ProtobufCFieldDescriptor k8s__io__api__resource__v1beta1__device_constraint__field_descriptors[3] =
 {
   {
     "requests",
@@ -2546,15 +3671,28 @@ static const ProtobufCFieldDescriptor k8s__io__api__resource__v1beta1__device_co
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "distinctAttribute",
+    3,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Resource__V1beta1__DeviceConstraint, distinctattribute),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned k8s__io__api__resource__v1beta1__device_constraint__field_indices_by_name[] = {
+  2,   /* field[2] = distinctAttribute */
   1,   /* field[1] = matchAttribute */
   0,   /* field[0] = requests */
 };
 static const ProtobufCIntRange k8s__io__api__resource__v1beta1__device_constraint__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 2 }
+  { 0, 3 }
 };
 const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__device_constraint__descriptor =
 {
@@ -2564,14 +3702,116 @@ const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__device_constra
   "K8s__Io__Api__Resource__V1beta1__DeviceConstraint",
   "k8s.io.api.resource.v1beta1",
   sizeof(K8s__Io__Api__Resource__V1beta1__DeviceConstraint),
-  2,
+  3,
   k8s__io__api__resource__v1beta1__device_constraint__field_descriptors,
   k8s__io__api__resource__v1beta1__device_constraint__field_indices_by_name,
   1,  k8s__io__api__resource__v1beta1__device_constraint__number_ranges,
   (ProtobufCMessageInit) k8s__io__api__resource__v1beta1__device_constraint__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor k8s__io__api__resource__v1beta1__device_request__field_descriptors[6] =
+static const ProtobufCFieldDescriptor k8s__io__api__resource__v1beta1__device_counter_consumption__counters_entry__field_descriptors[2] =
+{
+  {
+    "key",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Resource__V1beta1__DeviceCounterConsumption__CountersEntry, key),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "value",
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Resource__V1beta1__DeviceCounterConsumption__CountersEntry, value),
+    &k8s__io__api__resource__v1beta1__counter__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned k8s__io__api__resource__v1beta1__device_counter_consumption__counters_entry__field_indices_by_name[] = {
+  0,   /* field[0] = key */
+  1,   /* field[1] = value */
+};
+static const ProtobufCIntRange k8s__io__api__resource__v1beta1__device_counter_consumption__counters_entry__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__device_counter_consumption__counters_entry__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "k8s.io.api.resource.v1beta1.DeviceCounterConsumption.CountersEntry",
+  "CountersEntry",
+  "K8s__Io__Api__Resource__V1beta1__DeviceCounterConsumption__CountersEntry",
+  "k8s.io.api.resource.v1beta1",
+  sizeof(K8s__Io__Api__Resource__V1beta1__DeviceCounterConsumption__CountersEntry),
+  2,
+  k8s__io__api__resource__v1beta1__device_counter_consumption__counters_entry__field_descriptors,
+  k8s__io__api__resource__v1beta1__device_counter_consumption__counters_entry__field_indices_by_name,
+  1,  k8s__io__api__resource__v1beta1__device_counter_consumption__counters_entry__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__resource__v1beta1__device_counter_consumption__counters_entry__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor k8s__io__api__resource__v1beta1__device_counter_consumption__field_descriptors[2] =
+{
+  {
+    "counterSet",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Resource__V1beta1__DeviceCounterConsumption, counterset),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "counters",
+    2,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(K8s__Io__Api__Resource__V1beta1__DeviceCounterConsumption, n_counters),
+    offsetof(K8s__Io__Api__Resource__V1beta1__DeviceCounterConsumption, counters),
+    &k8s__io__api__resource__v1beta1__device_counter_consumption__counters_entry__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned k8s__io__api__resource__v1beta1__device_counter_consumption__field_indices_by_name[] = {
+  0,   /* field[0] = counterSet */
+  1,   /* field[1] = counters */
+};
+static const ProtobufCIntRange k8s__io__api__resource__v1beta1__device_counter_consumption__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__device_counter_consumption__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "k8s.io.api.resource.v1beta1.DeviceCounterConsumption",
+  "DeviceCounterConsumption",
+  "K8s__Io__Api__Resource__V1beta1__DeviceCounterConsumption",
+  "k8s.io.api.resource.v1beta1",
+  sizeof(K8s__Io__Api__Resource__V1beta1__DeviceCounterConsumption),
+  2,
+  k8s__io__api__resource__v1beta1__device_counter_consumption__field_descriptors,
+  k8s__io__api__resource__v1beta1__device_counter_consumption__field_indices_by_name,
+  1,  k8s__io__api__resource__v1beta1__device_counter_consumption__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__resource__v1beta1__device_counter_consumption__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor k8s__io__api__resource__v1beta1__device_request__field_descriptors[9] =
 {
   {
     "name",
@@ -2645,19 +3885,58 @@ static const ProtobufCFieldDescriptor k8s__io__api__resource__v1beta1__device_re
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "firstAvailable",
+    7,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(K8s__Io__Api__Resource__V1beta1__DeviceRequest, n_firstavailable),
+    offsetof(K8s__Io__Api__Resource__V1beta1__DeviceRequest, firstavailable),
+    &k8s__io__api__resource__v1beta1__device_sub_request__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "tolerations",
+    8,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(K8s__Io__Api__Resource__V1beta1__DeviceRequest, n_tolerations),
+    offsetof(K8s__Io__Api__Resource__V1beta1__DeviceRequest, tolerations),
+    &k8s__io__api__resource__v1beta1__device_toleration__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "capacity",
+    9,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Resource__V1beta1__DeviceRequest, capacity),
+    &k8s__io__api__resource__v1beta1__capacity_requirements__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned k8s__io__api__resource__v1beta1__device_request__field_indices_by_name[] = {
   5,   /* field[5] = adminAccess */
   3,   /* field[3] = allocationMode */
+  8,   /* field[8] = capacity */
   4,   /* field[4] = count */
   1,   /* field[1] = deviceClassName */
+  6,   /* field[6] = firstAvailable */
   0,   /* field[0] = name */
   2,   /* field[2] = selectors */
+  7,   /* field[7] = tolerations */
 };
 static const ProtobufCIntRange k8s__io__api__resource__v1beta1__device_request__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 6 }
+  { 0, 9 }
 };
 const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__device_request__descriptor =
 {
@@ -2667,14 +3946,65 @@ const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__device_request
   "K8s__Io__Api__Resource__V1beta1__DeviceRequest",
   "k8s.io.api.resource.v1beta1",
   sizeof(K8s__Io__Api__Resource__V1beta1__DeviceRequest),
-  6,
+  9,
   k8s__io__api__resource__v1beta1__device_request__field_descriptors,
   k8s__io__api__resource__v1beta1__device_request__field_indices_by_name,
   1,  k8s__io__api__resource__v1beta1__device_request__number_ranges,
   (ProtobufCMessageInit) k8s__io__api__resource__v1beta1__device_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor k8s__io__api__resource__v1beta1__device_request_allocation_result__field_descriptors[5] =
+static const ProtobufCFieldDescriptor k8s__io__api__resource__v1beta1__device_request_allocation_result__consumed_capacity_entry__field_descriptors[2] =
+{
+  {
+    "key",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Resource__V1beta1__DeviceRequestAllocationResult__ConsumedCapacityEntry, key),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "value",
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Resource__V1beta1__DeviceRequestAllocationResult__ConsumedCapacityEntry, value),
+    &k8s__io__apimachinery__pkg__api__resource__quantity__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned k8s__io__api__resource__v1beta1__device_request_allocation_result__consumed_capacity_entry__field_indices_by_name[] = {
+  0,   /* field[0] = key */
+  1,   /* field[1] = value */
+};
+static const ProtobufCIntRange k8s__io__api__resource__v1beta1__device_request_allocation_result__consumed_capacity_entry__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__device_request_allocation_result__consumed_capacity_entry__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "k8s.io.api.resource.v1beta1.DeviceRequestAllocationResult.ConsumedCapacityEntry",
+  "ConsumedCapacityEntry",
+  "K8s__Io__Api__Resource__V1beta1__DeviceRequestAllocationResult__ConsumedCapacityEntry",
+  "k8s.io.api.resource.v1beta1",
+  sizeof(K8s__Io__Api__Resource__V1beta1__DeviceRequestAllocationResult__ConsumedCapacityEntry),
+  2,
+  k8s__io__api__resource__v1beta1__device_request_allocation_result__consumed_capacity_entry__field_descriptors,
+  k8s__io__api__resource__v1beta1__device_request_allocation_result__consumed_capacity_entry__field_indices_by_name,
+  1,  k8s__io__api__resource__v1beta1__device_request_allocation_result__consumed_capacity_entry__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__resource__v1beta1__device_request_allocation_result__consumed_capacity_entry__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor k8s__io__api__resource__v1beta1__device_request_allocation_result__field_descriptors[10] =
 {
   {
     "request",
@@ -2736,18 +4066,83 @@ static const ProtobufCFieldDescriptor k8s__io__api__resource__v1beta1__device_re
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "tolerations",
+    6,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(K8s__Io__Api__Resource__V1beta1__DeviceRequestAllocationResult, n_tolerations),
+    offsetof(K8s__Io__Api__Resource__V1beta1__DeviceRequestAllocationResult, tolerations),
+    &k8s__io__api__resource__v1beta1__device_toleration__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "bindingConditions",
+    7,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_STRING,
+    offsetof(K8s__Io__Api__Resource__V1beta1__DeviceRequestAllocationResult, n_bindingconditions),
+    offsetof(K8s__Io__Api__Resource__V1beta1__DeviceRequestAllocationResult, bindingconditions),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "bindingFailureConditions",
+    8,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_STRING,
+    offsetof(K8s__Io__Api__Resource__V1beta1__DeviceRequestAllocationResult, n_bindingfailureconditions),
+    offsetof(K8s__Io__Api__Resource__V1beta1__DeviceRequestAllocationResult, bindingfailureconditions),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "shareID",
+    9,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Resource__V1beta1__DeviceRequestAllocationResult, shareid),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "consumedCapacity",
+    10,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(K8s__Io__Api__Resource__V1beta1__DeviceRequestAllocationResult, n_consumedcapacity),
+    offsetof(K8s__Io__Api__Resource__V1beta1__DeviceRequestAllocationResult, consumedcapacity),
+    &k8s__io__api__resource__v1beta1__device_request_allocation_result__consumed_capacity_entry__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned k8s__io__api__resource__v1beta1__device_request_allocation_result__field_indices_by_name[] = {
   4,   /* field[4] = adminAccess */
+  6,   /* field[6] = bindingConditions */
+  7,   /* field[7] = bindingFailureConditions */
+  9,   /* field[9] = consumedCapacity */
   3,   /* field[3] = device */
   1,   /* field[1] = driver */
   2,   /* field[2] = pool */
   0,   /* field[0] = request */
+  8,   /* field[8] = shareID */
+  5,   /* field[5] = tolerations */
 };
 static const ProtobufCIntRange k8s__io__api__resource__v1beta1__device_request_allocation_result__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 5 }
+  { 0, 10 }
 };
 const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__device_request_allocation_result__descriptor =
 {
@@ -2757,7 +4152,7 @@ const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__device_request
   "K8s__Io__Api__Resource__V1beta1__DeviceRequestAllocationResult",
   "k8s.io.api.resource.v1beta1",
   sizeof(K8s__Io__Api__Resource__V1beta1__DeviceRequestAllocationResult),
-  5,
+  10,
   k8s__io__api__resource__v1beta1__device_request_allocation_result__field_descriptors,
   k8s__io__api__resource__v1beta1__device_request_allocation_result__field_indices_by_name,
   1,  k8s__io__api__resource__v1beta1__device_request_allocation_result__number_ranges,
@@ -2800,6 +4195,290 @@ const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__device_selecto
   k8s__io__api__resource__v1beta1__device_selector__field_indices_by_name,
   1,  k8s__io__api__resource__v1beta1__device_selector__number_ranges,
   (ProtobufCMessageInit) k8s__io__api__resource__v1beta1__device_selector__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor k8s__io__api__resource__v1beta1__device_sub_request__field_descriptors[7] =
+{
+  {
+    "name",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Resource__V1beta1__DeviceSubRequest, name),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "deviceClassName",
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Resource__V1beta1__DeviceSubRequest, deviceclassname),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "selectors",
+    3,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(K8s__Io__Api__Resource__V1beta1__DeviceSubRequest, n_selectors),
+    offsetof(K8s__Io__Api__Resource__V1beta1__DeviceSubRequest, selectors),
+    &k8s__io__api__resource__v1beta1__device_selector__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "allocationMode",
+    4,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Resource__V1beta1__DeviceSubRequest, allocationmode),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "count",
+    5,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_INT64,
+    offsetof(K8s__Io__Api__Resource__V1beta1__DeviceSubRequest, has_count),
+    offsetof(K8s__Io__Api__Resource__V1beta1__DeviceSubRequest, count),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "tolerations",
+    7,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(K8s__Io__Api__Resource__V1beta1__DeviceSubRequest, n_tolerations),
+    offsetof(K8s__Io__Api__Resource__V1beta1__DeviceSubRequest, tolerations),
+    &k8s__io__api__resource__v1beta1__device_toleration__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "capacity",
+    8,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Resource__V1beta1__DeviceSubRequest, capacity),
+    &k8s__io__api__resource__v1beta1__capacity_requirements__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned k8s__io__api__resource__v1beta1__device_sub_request__field_indices_by_name[] = {
+  3,   /* field[3] = allocationMode */
+  6,   /* field[6] = capacity */
+  4,   /* field[4] = count */
+  1,   /* field[1] = deviceClassName */
+  0,   /* field[0] = name */
+  2,   /* field[2] = selectors */
+  5,   /* field[5] = tolerations */
+};
+static const ProtobufCIntRange k8s__io__api__resource__v1beta1__device_sub_request__number_ranges[2 + 1] =
+{
+  { 1, 0 },
+  { 7, 5 },
+  { 0, 7 }
+};
+const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__device_sub_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "k8s.io.api.resource.v1beta1.DeviceSubRequest",
+  "DeviceSubRequest",
+  "K8s__Io__Api__Resource__V1beta1__DeviceSubRequest",
+  "k8s.io.api.resource.v1beta1",
+  sizeof(K8s__Io__Api__Resource__V1beta1__DeviceSubRequest),
+  7,
+  k8s__io__api__resource__v1beta1__device_sub_request__field_descriptors,
+  k8s__io__api__resource__v1beta1__device_sub_request__field_indices_by_name,
+  2,  k8s__io__api__resource__v1beta1__device_sub_request__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__resource__v1beta1__device_sub_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor k8s__io__api__resource__v1beta1__device_taint__field_descriptors[4] =
+{
+  {
+    "key",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Resource__V1beta1__DeviceTaint, key),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "value",
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Resource__V1beta1__DeviceTaint, value),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "effect",
+    3,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Resource__V1beta1__DeviceTaint, effect),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "timeAdded",
+    4,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Resource__V1beta1__DeviceTaint, timeadded),
+    &k8s__io__apimachinery__pkg__apis__meta__v1__time__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned k8s__io__api__resource__v1beta1__device_taint__field_indices_by_name[] = {
+  2,   /* field[2] = effect */
+  0,   /* field[0] = key */
+  3,   /* field[3] = timeAdded */
+  1,   /* field[1] = value */
+};
+static const ProtobufCIntRange k8s__io__api__resource__v1beta1__device_taint__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 4 }
+};
+const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__device_taint__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "k8s.io.api.resource.v1beta1.DeviceTaint",
+  "DeviceTaint",
+  "K8s__Io__Api__Resource__V1beta1__DeviceTaint",
+  "k8s.io.api.resource.v1beta1",
+  sizeof(K8s__Io__Api__Resource__V1beta1__DeviceTaint),
+  4,
+  k8s__io__api__resource__v1beta1__device_taint__field_descriptors,
+  k8s__io__api__resource__v1beta1__device_taint__field_indices_by_name,
+  1,  k8s__io__api__resource__v1beta1__device_taint__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__resource__v1beta1__device_taint__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor k8s__io__api__resource__v1beta1__device_toleration__field_descriptors[5] =
+{
+  {
+    "key",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Resource__V1beta1__DeviceToleration, key),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "operator",
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Resource__V1beta1__DeviceToleration, operator_),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "value",
+    3,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Resource__V1beta1__DeviceToleration, value),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "effect",
+    4,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Resource__V1beta1__DeviceToleration, effect),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "tolerationSeconds",
+    5,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_INT64,
+    offsetof(K8s__Io__Api__Resource__V1beta1__DeviceToleration, has_tolerationseconds),
+    offsetof(K8s__Io__Api__Resource__V1beta1__DeviceToleration, tolerationseconds),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned k8s__io__api__resource__v1beta1__device_toleration__field_indices_by_name[] = {
+  3,   /* field[3] = effect */
+  0,   /* field[0] = key */
+  1,   /* field[1] = operator */
+  4,   /* field[4] = tolerationSeconds */
+  2,   /* field[2] = value */
+};
+static const ProtobufCIntRange k8s__io__api__resource__v1beta1__device_toleration__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 5 }
+};
+const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__device_toleration__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "k8s.io.api.resource.v1beta1.DeviceToleration",
+  "DeviceToleration",
+  "K8s__Io__Api__Resource__V1beta1__DeviceToleration",
+  "k8s.io.api.resource.v1beta1",
+  sizeof(K8s__Io__Api__Resource__V1beta1__DeviceToleration),
+  5,
+  k8s__io__api__resource__v1beta1__device_toleration__field_descriptors,
+  k8s__io__api__resource__v1beta1__device_toleration__field_indices_by_name,
+  1,  k8s__io__api__resource__v1beta1__device_toleration__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__resource__v1beta1__device_toleration__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor k8s__io__api__resource__v1beta1__network_device_data__field_descriptors[3] =
@@ -2864,6 +4543,57 @@ const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__network_device
   k8s__io__api__resource__v1beta1__network_device_data__field_indices_by_name,
   1,  k8s__io__api__resource__v1beta1__network_device_data__number_ranges,
   (ProtobufCMessageInit) k8s__io__api__resource__v1beta1__network_device_data__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor k8s__io__api__resource__v1beta1__node_allocatable_resource_mapping__field_descriptors[2] =
+{
+  {
+    "capacityKey",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Resource__V1beta1__NodeAllocatableResourceMapping, capacitykey),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "allocationMultiplier",
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Resource__V1beta1__NodeAllocatableResourceMapping, allocationmultiplier),
+    &k8s__io__apimachinery__pkg__api__resource__quantity__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned k8s__io__api__resource__v1beta1__node_allocatable_resource_mapping__field_indices_by_name[] = {
+  1,   /* field[1] = allocationMultiplier */
+  0,   /* field[0] = capacityKey */
+};
+static const ProtobufCIntRange k8s__io__api__resource__v1beta1__node_allocatable_resource_mapping__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__node_allocatable_resource_mapping__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "k8s.io.api.resource.v1beta1.NodeAllocatableResourceMapping",
+  "NodeAllocatableResourceMapping",
+  "K8s__Io__Api__Resource__V1beta1__NodeAllocatableResourceMapping",
+  "k8s.io.api.resource.v1beta1",
+  sizeof(K8s__Io__Api__Resource__V1beta1__NodeAllocatableResourceMapping),
+  2,
+  k8s__io__api__resource__v1beta1__node_allocatable_resource_mapping__field_descriptors,
+  k8s__io__api__resource__v1beta1__node_allocatable_resource_mapping__field_indices_by_name,
+  1,  k8s__io__api__resource__v1beta1__node_allocatable_resource_mapping__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__resource__v1beta1__node_allocatable_resource_mapping__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor k8s__io__api__resource__v1beta1__opaque_device_configuration__field_descriptors[2] =
@@ -3532,7 +5262,7 @@ const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__resource_slice
   (ProtobufCMessageInit) k8s__io__api__resource__v1beta1__resource_slice_list__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor k8s__io__api__resource__v1beta1__resource_slice_spec__field_descriptors[6] =
+static const ProtobufCFieldDescriptor k8s__io__api__resource__v1beta1__resource_slice_spec__field_descriptors[8] =
 {
   {
     "driver",
@@ -3606,6 +5336,30 @@ static const ProtobufCFieldDescriptor k8s__io__api__resource__v1beta1__resource_
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "perDeviceNodeSelection",
+    7,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(K8s__Io__Api__Resource__V1beta1__ResourceSliceSpec, has_perdevicenodeselection),
+    offsetof(K8s__Io__Api__Resource__V1beta1__ResourceSliceSpec, perdevicenodeselection),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "sharedCounters",
+    8,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(K8s__Io__Api__Resource__V1beta1__ResourceSliceSpec, n_sharedcounters),
+    offsetof(K8s__Io__Api__Resource__V1beta1__ResourceSliceSpec, sharedcounters),
+    &k8s__io__api__resource__v1beta1__counter_set__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned k8s__io__api__resource__v1beta1__resource_slice_spec__field_indices_by_name[] = {
   4,   /* field[4] = allNodes */
@@ -3613,12 +5367,14 @@ static const unsigned k8s__io__api__resource__v1beta1__resource_slice_spec__fiel
   0,   /* field[0] = driver */
   2,   /* field[2] = nodeName */
   3,   /* field[3] = nodeSelector */
+  6,   /* field[6] = perDeviceNodeSelection */
   1,   /* field[1] = pool */
+  7,   /* field[7] = sharedCounters */
 };
 static const ProtobufCIntRange k8s__io__api__resource__v1beta1__resource_slice_spec__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 6 }
+  { 0, 8 }
 };
 const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__resource_slice_spec__descriptor =
 {
@@ -3628,7 +5384,7 @@ const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__resource_slice
   "K8s__Io__Api__Resource__V1beta1__ResourceSliceSpec",
   "k8s.io.api.resource.v1beta1",
   sizeof(K8s__Io__Api__Resource__V1beta1__ResourceSliceSpec),
-  6,
+  8,
   k8s__io__api__resource__v1beta1__resource_slice_spec__field_descriptors,
   k8s__io__api__resource__v1beta1__resource_slice_spec__field_indices_by_name,
   1,  k8s__io__api__resource__v1beta1__resource_slice_spec__number_ranges,

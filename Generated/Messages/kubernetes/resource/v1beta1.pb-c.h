@@ -25,7 +25,15 @@ typedef struct K8s__Io__Api__Resource__V1beta1__AllocationResult K8s__Io__Api__R
 typedef struct K8s__Io__Api__Resource__V1beta1__BasicDevice K8s__Io__Api__Resource__V1beta1__BasicDevice;
 typedef struct K8s__Io__Api__Resource__V1beta1__BasicDevice__AttributesEntry K8s__Io__Api__Resource__V1beta1__BasicDevice__AttributesEntry;
 typedef struct K8s__Io__Api__Resource__V1beta1__BasicDevice__CapacityEntry K8s__Io__Api__Resource__V1beta1__BasicDevice__CapacityEntry;
+typedef struct K8s__Io__Api__Resource__V1beta1__BasicDevice__NodeAllocatableResourceMappingsEntry K8s__Io__Api__Resource__V1beta1__BasicDevice__NodeAllocatableResourceMappingsEntry;
 typedef struct K8s__Io__Api__Resource__V1beta1__CELDeviceSelector K8s__Io__Api__Resource__V1beta1__CELDeviceSelector;
+typedef struct K8s__Io__Api__Resource__V1beta1__CapacityRequestPolicy K8s__Io__Api__Resource__V1beta1__CapacityRequestPolicy;
+typedef struct K8s__Io__Api__Resource__V1beta1__CapacityRequestPolicyRange K8s__Io__Api__Resource__V1beta1__CapacityRequestPolicyRange;
+typedef struct K8s__Io__Api__Resource__V1beta1__CapacityRequirements K8s__Io__Api__Resource__V1beta1__CapacityRequirements;
+typedef struct K8s__Io__Api__Resource__V1beta1__CapacityRequirements__RequestsEntry K8s__Io__Api__Resource__V1beta1__CapacityRequirements__RequestsEntry;
+typedef struct K8s__Io__Api__Resource__V1beta1__Counter K8s__Io__Api__Resource__V1beta1__Counter;
+typedef struct K8s__Io__Api__Resource__V1beta1__CounterSet K8s__Io__Api__Resource__V1beta1__CounterSet;
+typedef struct K8s__Io__Api__Resource__V1beta1__CounterSet__CountersEntry K8s__Io__Api__Resource__V1beta1__CounterSet__CountersEntry;
 typedef struct K8s__Io__Api__Resource__V1beta1__Device K8s__Io__Api__Resource__V1beta1__Device;
 typedef struct K8s__Io__Api__Resource__V1beta1__DeviceAllocationConfiguration K8s__Io__Api__Resource__V1beta1__DeviceAllocationConfiguration;
 typedef struct K8s__Io__Api__Resource__V1beta1__DeviceAllocationResult K8s__Io__Api__Resource__V1beta1__DeviceAllocationResult;
@@ -39,10 +47,17 @@ typedef struct K8s__Io__Api__Resource__V1beta1__DeviceClassList K8s__Io__Api__Re
 typedef struct K8s__Io__Api__Resource__V1beta1__DeviceClassSpec K8s__Io__Api__Resource__V1beta1__DeviceClassSpec;
 typedef struct K8s__Io__Api__Resource__V1beta1__DeviceConfiguration K8s__Io__Api__Resource__V1beta1__DeviceConfiguration;
 typedef struct K8s__Io__Api__Resource__V1beta1__DeviceConstraint K8s__Io__Api__Resource__V1beta1__DeviceConstraint;
+typedef struct K8s__Io__Api__Resource__V1beta1__DeviceCounterConsumption K8s__Io__Api__Resource__V1beta1__DeviceCounterConsumption;
+typedef struct K8s__Io__Api__Resource__V1beta1__DeviceCounterConsumption__CountersEntry K8s__Io__Api__Resource__V1beta1__DeviceCounterConsumption__CountersEntry;
 typedef struct K8s__Io__Api__Resource__V1beta1__DeviceRequest K8s__Io__Api__Resource__V1beta1__DeviceRequest;
 typedef struct K8s__Io__Api__Resource__V1beta1__DeviceRequestAllocationResult K8s__Io__Api__Resource__V1beta1__DeviceRequestAllocationResult;
+typedef struct K8s__Io__Api__Resource__V1beta1__DeviceRequestAllocationResult__ConsumedCapacityEntry K8s__Io__Api__Resource__V1beta1__DeviceRequestAllocationResult__ConsumedCapacityEntry;
 typedef struct K8s__Io__Api__Resource__V1beta1__DeviceSelector K8s__Io__Api__Resource__V1beta1__DeviceSelector;
+typedef struct K8s__Io__Api__Resource__V1beta1__DeviceSubRequest K8s__Io__Api__Resource__V1beta1__DeviceSubRequest;
+typedef struct K8s__Io__Api__Resource__V1beta1__DeviceTaint K8s__Io__Api__Resource__V1beta1__DeviceTaint;
+typedef struct K8s__Io__Api__Resource__V1beta1__DeviceToleration K8s__Io__Api__Resource__V1beta1__DeviceToleration;
 typedef struct K8s__Io__Api__Resource__V1beta1__NetworkDeviceData K8s__Io__Api__Resource__V1beta1__NetworkDeviceData;
+typedef struct K8s__Io__Api__Resource__V1beta1__NodeAllocatableResourceMapping K8s__Io__Api__Resource__V1beta1__NodeAllocatableResourceMapping;
 typedef struct K8s__Io__Api__Resource__V1beta1__OpaqueDeviceConfiguration K8s__Io__Api__Resource__V1beta1__OpaqueDeviceConfiguration;
 typedef struct K8s__Io__Api__Resource__V1beta1__ResourceClaim K8s__Io__Api__Resource__V1beta1__ResourceClaim;
 typedef struct K8s__Io__Api__Resource__V1beta1__ResourceClaimConsumerReference K8s__Io__Api__Resource__V1beta1__ResourceClaimConsumerReference;
@@ -94,10 +109,14 @@ struct  K8s__Io__Api__Resource__V1beta1__AllocatedDeviceStatus
    * The addresses of a network device.
    */
   K8s__Io__Api__Resource__V1beta1__NetworkDeviceData *networkdata;
+  /*
+   * The share that is meant, if several allocations share the device.
+   */
+  char *shareid;
 };
 #define K8S__IO__API__RESOURCE__V1BETA1__ALLOCATED_DEVICE_STATUS__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__resource__v1beta1__allocated_device_status__descriptor) \
-    , NULL, NULL, NULL, 0,NULL, NULL, NULL }
+    , NULL, NULL, NULL, 0,NULL, NULL, NULL, NULL }
 
 
 /*
@@ -114,10 +133,14 @@ struct  K8s__Io__Api__Resource__V1beta1__AllocationResult
    * The nodes that reach the devices. All when not set.
    */
   K8s__Io__Api__Core__V1__NodeSelector *nodeselector;
+  /*
+   * The time of the allocation, from which the wait for binding conditions is counted.
+   */
+  K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__Time *allocationtimestamp;
 };
 #define K8S__IO__API__RESOURCE__V1BETA1__ALLOCATION_RESULT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__resource__v1beta1__allocation_result__descriptor) \
-    , NULL, NULL }
+    , NULL, NULL, NULL }
 
 
 struct  K8s__Io__Api__Resource__V1beta1__BasicDevice__AttributesEntry
@@ -142,6 +165,17 @@ struct  K8s__Io__Api__Resource__V1beta1__BasicDevice__CapacityEntry
     , NULL, NULL }
 
 
+struct  K8s__Io__Api__Resource__V1beta1__BasicDevice__NodeAllocatableResourceMappingsEntry
+{
+  ProtobufCMessage base;
+  char *key;
+  K8s__Io__Api__Resource__V1beta1__NodeAllocatableResourceMapping *value;
+};
+#define K8S__IO__API__RESOURCE__V1BETA1__BASIC_DEVICE__NODE_ALLOCATABLE_RESOURCE_MAPPINGS_ENTRY__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__resource__v1beta1__basic_device__node_allocatable_resource_mappings_entry__descriptor) \
+    , NULL, NULL }
+
+
 /*
  * The properties of a device. A name without a domain is in the domain of the driver.
  */
@@ -158,10 +192,58 @@ struct  K8s__Io__Api__Resource__V1beta1__BasicDevice
    */
   size_t n_capacity;
   K8s__Io__Api__Resource__V1beta1__BasicDevice__CapacityEntry **capacity;
+  /*
+   * What the device takes from the pool's counter sets while it is allocated.
+   */
+  size_t n_consumescounters;
+  K8s__Io__Api__Resource__V1beta1__DeviceCounterConsumption **consumescounters;
+  /*
+   * The only node that reaches the device. It needs `perDeviceNodeSelection`.
+   */
+  char *nodename;
+  /*
+   * The nodes that reach the device, as one term. It needs `perDeviceNodeSelection`.
+   */
+  K8s__Io__Api__Core__V1__NodeSelector *nodeselector;
+  /*
+   * True if every node reaches the device. It needs `perDeviceNodeSelection`.
+   */
+  protobuf_c_boolean has_allnodes;
+  protobuf_c_boolean allnodes;
+  /*
+   * The driver's taints, which keep away the claims that do not tolerate them.
+   */
+  size_t n_taints;
+  K8s__Io__Api__Resource__V1beta1__DeviceTaint **taints;
+  /*
+   * True if an allocation of the device holds only for the node that it was made for.
+   */
+  protobuf_c_boolean has_bindstonode;
+  protobuf_c_boolean bindstonode;
+  /*
+   * Up to 4 conditions of the device's status, all of which must be true before a pod is bound.
+   */
+  size_t n_bindingconditions;
+  char **bindingconditions;
+  /*
+   * Up to 4 conditions of the device's status, any of which makes the scheduler give up the allocation.
+   */
+  size_t n_bindingfailureconditions;
+  char **bindingfailureconditions;
+  /*
+   * True if several requests can share the device, each with a part of its capacity.
+   */
+  protobuf_c_boolean has_allowmultipleallocations;
+  protobuf_c_boolean allowmultipleallocations;
+  /*
+   * The node's own resources, such as CPU, that an allocation of the device takes.
+   */
+  size_t n_nodeallocatableresourcemappings;
+  K8s__Io__Api__Resource__V1beta1__BasicDevice__NodeAllocatableResourceMappingsEntry **nodeallocatableresourcemappings;
 };
 #define K8S__IO__API__RESOURCE__V1BETA1__BASIC_DEVICE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__resource__v1beta1__basic_device__descriptor) \
-    , 0,NULL, 0,NULL }
+    , 0,NULL, 0,NULL, 0,NULL, NULL, NULL, 0, 0, 0,NULL, 0, 0, 0,NULL, 0,NULL, 0, 0, 0,NULL }
 
 
 /*
@@ -178,6 +260,132 @@ struct  K8s__Io__Api__Resource__V1beta1__CELDeviceSelector
 #define K8S__IO__API__RESOURCE__V1BETA1__CELDEVICE_SELECTOR__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__resource__v1beta1__celdevice_selector__descriptor) \
     , NULL }
+
+
+/*
+ * The amounts in which a shared device's capacity is handed out.
+ */
+struct  K8s__Io__Api__Resource__V1beta1__CapacityRequestPolicy
+{
+  ProtobufCMessage base;
+  /*
+   * The amount for a request that names none.
+   */
+  K8s__Io__Apimachinery__Pkg__Api__Resource__Quantity *default_;
+  /*
+   * Up to 10 amounts in ascending order. A request is rounded up to the next one.
+   */
+  size_t n_validvalues;
+  K8s__Io__Apimachinery__Pkg__Api__Resource__Quantity **validvalues;
+  /*
+   * A range of amounts, instead of `validValues`.
+   */
+  K8s__Io__Api__Resource__V1beta1__CapacityRequestPolicyRange *validrange;
+};
+#define K8S__IO__API__RESOURCE__V1BETA1__CAPACITY_REQUEST_POLICY__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__resource__v1beta1__capacity_request_policy__descriptor) \
+    , NULL, 0,NULL, NULL }
+
+
+/*
+ * The range of amounts that one allocation may take.
+ */
+struct  K8s__Io__Api__Resource__V1beta1__CapacityRequestPolicyRange
+{
+  ProtobufCMessage base;
+  /*
+   * The smallest amount. Smaller requests are raised to it.
+   */
+  K8s__Io__Apimachinery__Pkg__Api__Resource__Quantity *min;
+  /*
+   * The largest amount. Larger requests do not fit the device.
+   */
+  K8s__Io__Apimachinery__Pkg__Api__Resource__Quantity *max;
+  /*
+   * Requests are rounded up to `min` plus a multiple of this.
+   */
+  K8s__Io__Apimachinery__Pkg__Api__Resource__Quantity *step;
+};
+#define K8S__IO__API__RESOURCE__V1BETA1__CAPACITY_REQUEST_POLICY_RANGE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__resource__v1beta1__capacity_request_policy_range__descriptor) \
+    , NULL, NULL, NULL }
+
+
+struct  K8s__Io__Api__Resource__V1beta1__CapacityRequirements__RequestsEntry
+{
+  ProtobufCMessage base;
+  char *key;
+  K8s__Io__Apimachinery__Pkg__Api__Resource__Quantity *value;
+};
+#define K8S__IO__API__RESOURCE__V1BETA1__CAPACITY_REQUIREMENTS__REQUESTS_ENTRY__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__resource__v1beta1__capacity_requirements__requests_entry__descriptor) \
+    , NULL, NULL }
+
+
+/*
+ * The capacity that a request needs of each device.
+ */
+struct  K8s__Io__Api__Resource__V1beta1__CapacityRequirements
+{
+  ProtobufCMessage base;
+  /*
+   * The amounts, by the capacity's name. They are taken from a shared device; any other device must have at least as
+   * much.
+   */
+  size_t n_requests;
+  K8s__Io__Api__Resource__V1beta1__CapacityRequirements__RequestsEntry **requests;
+};
+#define K8S__IO__API__RESOURCE__V1BETA1__CAPACITY_REQUIREMENTS__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__resource__v1beta1__capacity_requirements__descriptor) \
+    , 0,NULL }
+
+
+/*
+ * An amount that the partitions of a device share.
+ */
+struct  K8s__Io__Api__Resource__V1beta1__Counter
+{
+  ProtobufCMessage base;
+  /*
+   * The amount.
+   */
+  K8s__Io__Apimachinery__Pkg__Api__Resource__Quantity *value;
+};
+#define K8S__IO__API__RESOURCE__V1BETA1__COUNTER__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__resource__v1beta1__counter__descriptor) \
+    , NULL }
+
+
+struct  K8s__Io__Api__Resource__V1beta1__CounterSet__CountersEntry
+{
+  ProtobufCMessage base;
+  char *key;
+  K8s__Io__Api__Resource__V1beta1__Counter *value;
+};
+#define K8S__IO__API__RESOURCE__V1BETA1__COUNTER_SET__COUNTERS_ENTRY__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__resource__v1beta1__counter_set__counters_entry__descriptor) \
+    , NULL, NULL }
+
+
+/*
+ * Amounts that several devices of a pool draw on, such as the memory of a GPU that can be partitioned.
+ */
+struct  K8s__Io__Api__Resource__V1beta1__CounterSet
+{
+  ProtobufCMessage base;
+  /*
+   * A DNS label that is unique in the pool.
+   */
+  char *name;
+  /*
+   * The available amounts, by name.
+   */
+  size_t n_counters;
+  K8s__Io__Api__Resource__V1beta1__CounterSet__CountersEntry **counters;
+};
+#define K8S__IO__API__RESOURCE__V1BETA1__COUNTER_SET__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__resource__v1beta1__counter_set__descriptor) \
+    , NULL, 0,NULL }
 
 
 /*
@@ -271,10 +479,30 @@ struct  K8s__Io__Api__Resource__V1beta1__DeviceAttribute
    * A semantic version of at most 64 bytes.
    */
   char *versionvalue;
+  /*
+   * A list of numbers.
+   */
+  size_t n_ints;
+  int64_t *ints;
+  /*
+   * A list of truth values.
+   */
+  size_t n_bools;
+  protobuf_c_boolean *bools;
+  /*
+   * A list of texts.
+   */
+  size_t n_strings;
+  char **strings;
+  /*
+   * A list of semantic versions.
+   */
+  size_t n_versions;
+  char **versions;
 };
 #define K8S__IO__API__RESOURCE__V1BETA1__DEVICE_ATTRIBUTE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__resource__v1beta1__device_attribute__descriptor) \
-    , 0, 0, 0, 0, NULL, NULL }
+    , 0, 0, 0, 0, NULL, NULL, 0,NULL, 0,NULL, 0,NULL, 0,NULL }
 
 
 /*
@@ -287,10 +515,14 @@ struct  K8s__Io__Api__Resource__V1beta1__DeviceCapacity
    * The amount.
    */
   K8s__Io__Apimachinery__Pkg__Api__Resource__Quantity *value;
+  /*
+   * The amounts in which the capacity is handed out. It needs `allowMultipleAllocations`.
+   */
+  K8s__Io__Api__Resource__V1beta1__CapacityRequestPolicy *requestpolicy;
 };
 #define K8S__IO__API__RESOURCE__V1BETA1__DEVICE_CAPACITY__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__resource__v1beta1__device_capacity__descriptor) \
-    , NULL }
+    , NULL, NULL }
 
 
 /*
@@ -414,10 +646,14 @@ struct  K8s__Io__Api__Resource__V1beta1__DeviceClassSpec
    */
   size_t n_config;
   K8s__Io__Api__Resource__V1beta1__DeviceClassConfiguration **config;
+  /*
+   * An extended resource, such as `example.com/gpu`, by which containers can ask for these devices without a claim.
+   */
+  char *extendedresourcename;
 };
 #define K8S__IO__API__RESOURCE__V1BETA1__DEVICE_CLASS_SPEC__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__resource__v1beta1__device_class_spec__descriptor) \
-    , 0,NULL, 0,NULL }
+    , 0,NULL, 0,NULL, NULL }
 
 
 /*
@@ -451,10 +687,46 @@ struct  K8s__Io__Api__Resource__V1beta1__DeviceConstraint
    * An attribute, with its domain, that all the devices must have with the same type and value.
    */
   char *matchattribute;
+  /*
+   * An attribute, with its domain, whose value must differ between all the devices.
+   */
+  char *distinctattribute;
 };
 #define K8S__IO__API__RESOURCE__V1BETA1__DEVICE_CONSTRAINT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__resource__v1beta1__device_constraint__descriptor) \
-    , 0,NULL, NULL }
+    , 0,NULL, NULL, NULL }
+
+
+struct  K8s__Io__Api__Resource__V1beta1__DeviceCounterConsumption__CountersEntry
+{
+  ProtobufCMessage base;
+  char *key;
+  K8s__Io__Api__Resource__V1beta1__Counter *value;
+};
+#define K8S__IO__API__RESOURCE__V1BETA1__DEVICE_COUNTER_CONSUMPTION__COUNTERS_ENTRY__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__resource__v1beta1__device_counter_consumption__counters_entry__descriptor) \
+    , NULL, NULL }
+
+
+/*
+ * What a device takes from one counter set.
+ */
+struct  K8s__Io__Api__Resource__V1beta1__DeviceCounterConsumption
+{
+  ProtobufCMessage base;
+  /*
+   * The name of the set.
+   */
+  char *counterset;
+  /*
+   * The amounts, by the counter's name.
+   */
+  size_t n_counters;
+  K8s__Io__Api__Resource__V1beta1__DeviceCounterConsumption__CountersEntry **counters;
+};
+#define K8S__IO__API__RESOURCE__V1BETA1__DEVICE_COUNTER_CONSUMPTION__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__resource__v1beta1__device_counter_consumption__descriptor) \
+    , NULL, 0,NULL }
 
 
 /*
@@ -490,10 +762,35 @@ struct  K8s__Io__Api__Resource__V1beta1__DeviceRequest
    */
   protobuf_c_boolean has_adminaccess;
   protobuf_c_boolean adminaccess;
+  /*
+   * Up to 8 alternatives in the order of preference. The first that can be filled is used.
+   */
+  size_t n_firstavailable;
+  K8s__Io__Api__Resource__V1beta1__DeviceSubRequest **firstavailable;
+  /*
+   * The taints that the devices may have. At most 16.
+   */
+  size_t n_tolerations;
+  K8s__Io__Api__Resource__V1beta1__DeviceToleration **tolerations;
+  /*
+   * The capacity that is needed of each device.
+   */
+  K8s__Io__Api__Resource__V1beta1__CapacityRequirements *capacity;
 };
 #define K8S__IO__API__RESOURCE__V1BETA1__DEVICE_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__resource__v1beta1__device_request__descriptor) \
-    , NULL, NULL, 0,NULL, NULL, 0, 0, 0, 0 }
+    , NULL, NULL, 0,NULL, NULL, 0, 0, 0, 0, 0,NULL, 0,NULL, NULL }
+
+
+struct  K8s__Io__Api__Resource__V1beta1__DeviceRequestAllocationResult__ConsumedCapacityEntry
+{
+  ProtobufCMessage base;
+  char *key;
+  K8s__Io__Apimachinery__Pkg__Api__Resource__Quantity *value;
+};
+#define K8S__IO__API__RESOURCE__V1BETA1__DEVICE_REQUEST_ALLOCATION_RESULT__CONSUMED_CAPACITY_ENTRY__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__resource__v1beta1__device_request_allocation_result__consumed_capacity_entry__descriptor) \
+    , NULL, NULL }
 
 
 /*
@@ -523,10 +820,34 @@ struct  K8s__Io__Api__Resource__V1beta1__DeviceRequestAllocationResult
    */
   protobuf_c_boolean has_adminaccess;
   protobuf_c_boolean adminaccess;
+  /*
+   * The request's tolerations at the time of the allocation.
+   */
+  size_t n_tolerations;
+  K8s__Io__Api__Resource__V1beta1__DeviceToleration **tolerations;
+  /*
+   * The device's binding conditions at the time of the allocation.
+   */
+  size_t n_bindingconditions;
+  char **bindingconditions;
+  /*
+   * The device's binding failure conditions at the time of the allocation.
+   */
+  size_t n_bindingfailureconditions;
+  char **bindingfailureconditions;
+  /*
+   * A UUID that tells this allocation from the others of a shared device.
+   */
+  char *shareid;
+  /*
+   * The amounts that this allocation takes from a shared device, after rounding.
+   */
+  size_t n_consumedcapacity;
+  K8s__Io__Api__Resource__V1beta1__DeviceRequestAllocationResult__ConsumedCapacityEntry **consumedcapacity;
 };
 #define K8S__IO__API__RESOURCE__V1BETA1__DEVICE_REQUEST_ALLOCATION_RESULT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__resource__v1beta1__device_request_allocation_result__descriptor) \
-    , NULL, NULL, NULL, NULL, 0, 0 }
+    , NULL, NULL, NULL, NULL, 0, 0, 0,NULL, 0,NULL, 0,NULL, NULL, 0,NULL }
 
 
 /*
@@ -543,6 +864,110 @@ struct  K8s__Io__Api__Resource__V1beta1__DeviceSelector
 #define K8S__IO__API__RESOURCE__V1BETA1__DEVICE_SELECTOR__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__resource__v1beta1__device_selector__descriptor) \
     , NULL }
+
+
+/*
+ * One alternative of a request.
+ */
+struct  K8s__Io__Api__Resource__V1beta1__DeviceSubRequest
+{
+  ProtobufCMessage base;
+  /*
+   * A DNS label. Constraints and configuration refer to the alternative as `REQUEST/NAME`.
+   */
+  char *name;
+  /*
+   * The DeviceClass.
+   */
+  char *deviceclassname;
+  /*
+   * Selectors that a device must meet beside the class's.
+   */
+  size_t n_selectors;
+  K8s__Io__Api__Resource__V1beta1__DeviceSelector **selectors;
+  /*
+   * ExactCount (the default), or All for every fitting device that the node reaches.
+   */
+  char *allocationmode;
+  /*
+   * The number of devices for ExactCount. The default is 1.
+   */
+  protobuf_c_boolean has_count;
+  int64_t count;
+  /*
+   * The taints that the devices may have. At most 16.
+   */
+  size_t n_tolerations;
+  K8s__Io__Api__Resource__V1beta1__DeviceToleration **tolerations;
+  /*
+   * The capacity that is needed of each device.
+   */
+  K8s__Io__Api__Resource__V1beta1__CapacityRequirements *capacity;
+};
+#define K8S__IO__API__RESOURCE__V1BETA1__DEVICE_SUB_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__resource__v1beta1__device_sub_request__descriptor) \
+    , NULL, NULL, 0,NULL, NULL, 0, 0, 0,NULL, NULL }
+
+
+/*
+ * A mark on a device that affects the claims that do not tolerate it.
+ */
+struct  K8s__Io__Api__Resource__V1beta1__DeviceTaint
+{
+  ProtobufCMessage base;
+  /*
+   * The key, in the form of a label's.
+   */
+  char *key;
+  /*
+   * The value, in the form of a label's.
+   */
+  char *value;
+  /*
+   * NoSchedule prevents new use, NoExecute also evicts the pods that use the device, and None only informs.
+   */
+  char *effect;
+  /*
+   * The time from which `tolerationSeconds` is counted. The server fills it in.
+   */
+  K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__Time *timeadded;
+};
+#define K8S__IO__API__RESOURCE__V1BETA1__DEVICE_TAINT__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__resource__v1beta1__device_taint__descriptor) \
+    , NULL, NULL, NULL, NULL }
+
+
+/*
+ * Permission to use devices with a matching taint.
+ */
+struct  K8s__Io__Api__Resource__V1beta1__DeviceToleration
+{
+  ProtobufCMessage base;
+  /*
+   * The taint's key. An empty key with the operator Exists matches all.
+   */
+  char *key;
+  /*
+   * Equal, the default, compares the value. Exists matches any value.
+   */
+  char *operator_;
+  /*
+   * The taint's value, for the operator Equal.
+   */
+  char *value;
+  /*
+   * The taint's effect. All effects match when it is empty.
+   */
+  char *effect;
+  /*
+   * How long a NoExecute taint is tolerated. Forever when not set.
+   */
+  protobuf_c_boolean has_tolerationseconds;
+  int64_t tolerationseconds;
+};
+#define K8S__IO__API__RESOURCE__V1BETA1__DEVICE_TOLERATION__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__resource__v1beta1__device_toleration__descriptor) \
+    , NULL, NULL, NULL, NULL, 0, 0 }
 
 
 /*
@@ -568,6 +993,26 @@ struct  K8s__Io__Api__Resource__V1beta1__NetworkDeviceData
 #define K8S__IO__API__RESOURCE__V1BETA1__NETWORK_DEVICE_DATA__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__resource__v1beta1__network_device_data__descriptor) \
     , NULL, 0,NULL, NULL }
+
+
+/*
+ * How an allocated device counts as a resource of its node.
+ */
+struct  K8s__Io__Api__Resource__V1beta1__NodeAllocatableResourceMapping
+{
+  ProtobufCMessage base;
+  /*
+   * The capacity whose consumed amount is counted. Devices are counted when it is not set.
+   */
+  char *capacitykey;
+  /*
+   * The factor for that count. It is 1 when not set.
+   */
+  K8s__Io__Apimachinery__Pkg__Api__Resource__Quantity *allocationmultiplier;
+};
+#define K8S__IO__API__RESOURCE__V1BETA1__NODE_ALLOCATABLE_RESOURCE_MAPPING__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__resource__v1beta1__node_allocatable_resource_mapping__descriptor) \
+    , NULL, NULL }
 
 
 /*
@@ -865,10 +1310,20 @@ struct  K8s__Io__Api__Resource__V1beta1__ResourceSliceSpec
    */
   size_t n_devices;
   K8s__Io__Api__Resource__V1beta1__Device **devices;
+  /*
+   * True if each device says by itself which nodes reach it.
+   */
+  protobuf_c_boolean has_perdevicenodeselection;
+  protobuf_c_boolean perdevicenodeselection;
+  /*
+   * Counter sets for the devices of the pool. A slice has either these or devices.
+   */
+  size_t n_sharedcounters;
+  K8s__Io__Api__Resource__V1beta1__CounterSet **sharedcounters;
 };
 #define K8S__IO__API__RESOURCE__V1BETA1__RESOURCE_SLICE_SPEC__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__resource__v1beta1__resource_slice_spec__descriptor) \
-    , NULL, NULL, NULL, NULL, 0, 0, 0,NULL }
+    , NULL, NULL, NULL, NULL, 0, 0, 0,NULL, 0, 0, 0,NULL }
 
 
 /* K8s__Io__Api__Resource__V1beta1__AllocatedDeviceStatus methods */
@@ -915,6 +1370,9 @@ void   k8s__io__api__resource__v1beta1__basic_device__attributes_entry__init
 /* K8s__Io__Api__Resource__V1beta1__BasicDevice__CapacityEntry methods */
 void   k8s__io__api__resource__v1beta1__basic_device__capacity_entry__init
                      (K8s__Io__Api__Resource__V1beta1__BasicDevice__CapacityEntry         *message);
+/* K8s__Io__Api__Resource__V1beta1__BasicDevice__NodeAllocatableResourceMappingsEntry methods */
+void   k8s__io__api__resource__v1beta1__basic_device__node_allocatable_resource_mappings_entry__init
+                     (K8s__Io__Api__Resource__V1beta1__BasicDevice__NodeAllocatableResourceMappingsEntry         *message);
 /* K8s__Io__Api__Resource__V1beta1__BasicDevice methods */
 void   k8s__io__api__resource__v1beta1__basic_device__init
                      (K8s__Io__Api__Resource__V1beta1__BasicDevice         *message);
@@ -952,6 +1410,107 @@ K8s__Io__Api__Resource__V1beta1__CELDeviceSelector *
                       const uint8_t       *data);
 void   k8s__io__api__resource__v1beta1__celdevice_selector__free_unpacked
                      (K8s__Io__Api__Resource__V1beta1__CELDeviceSelector *message,
+                      ProtobufCAllocator *allocator);
+/* K8s__Io__Api__Resource__V1beta1__CapacityRequestPolicy methods */
+void   k8s__io__api__resource__v1beta1__capacity_request_policy__init
+                     (K8s__Io__Api__Resource__V1beta1__CapacityRequestPolicy         *message);
+size_t k8s__io__api__resource__v1beta1__capacity_request_policy__get_packed_size
+                     (const K8s__Io__Api__Resource__V1beta1__CapacityRequestPolicy   *message);
+size_t k8s__io__api__resource__v1beta1__capacity_request_policy__pack
+                     (const K8s__Io__Api__Resource__V1beta1__CapacityRequestPolicy   *message,
+                      uint8_t             *out);
+size_t k8s__io__api__resource__v1beta1__capacity_request_policy__pack_to_buffer
+                     (const K8s__Io__Api__Resource__V1beta1__CapacityRequestPolicy   *message,
+                      ProtobufCBuffer     *buffer);
+K8s__Io__Api__Resource__V1beta1__CapacityRequestPolicy *
+       k8s__io__api__resource__v1beta1__capacity_request_policy__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   k8s__io__api__resource__v1beta1__capacity_request_policy__free_unpacked
+                     (K8s__Io__Api__Resource__V1beta1__CapacityRequestPolicy *message,
+                      ProtobufCAllocator *allocator);
+/* K8s__Io__Api__Resource__V1beta1__CapacityRequestPolicyRange methods */
+void   k8s__io__api__resource__v1beta1__capacity_request_policy_range__init
+                     (K8s__Io__Api__Resource__V1beta1__CapacityRequestPolicyRange         *message);
+size_t k8s__io__api__resource__v1beta1__capacity_request_policy_range__get_packed_size
+                     (const K8s__Io__Api__Resource__V1beta1__CapacityRequestPolicyRange   *message);
+size_t k8s__io__api__resource__v1beta1__capacity_request_policy_range__pack
+                     (const K8s__Io__Api__Resource__V1beta1__CapacityRequestPolicyRange   *message,
+                      uint8_t             *out);
+size_t k8s__io__api__resource__v1beta1__capacity_request_policy_range__pack_to_buffer
+                     (const K8s__Io__Api__Resource__V1beta1__CapacityRequestPolicyRange   *message,
+                      ProtobufCBuffer     *buffer);
+K8s__Io__Api__Resource__V1beta1__CapacityRequestPolicyRange *
+       k8s__io__api__resource__v1beta1__capacity_request_policy_range__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   k8s__io__api__resource__v1beta1__capacity_request_policy_range__free_unpacked
+                     (K8s__Io__Api__Resource__V1beta1__CapacityRequestPolicyRange *message,
+                      ProtobufCAllocator *allocator);
+/* K8s__Io__Api__Resource__V1beta1__CapacityRequirements__RequestsEntry methods */
+void   k8s__io__api__resource__v1beta1__capacity_requirements__requests_entry__init
+                     (K8s__Io__Api__Resource__V1beta1__CapacityRequirements__RequestsEntry         *message);
+/* K8s__Io__Api__Resource__V1beta1__CapacityRequirements methods */
+void   k8s__io__api__resource__v1beta1__capacity_requirements__init
+                     (K8s__Io__Api__Resource__V1beta1__CapacityRequirements         *message);
+size_t k8s__io__api__resource__v1beta1__capacity_requirements__get_packed_size
+                     (const K8s__Io__Api__Resource__V1beta1__CapacityRequirements   *message);
+size_t k8s__io__api__resource__v1beta1__capacity_requirements__pack
+                     (const K8s__Io__Api__Resource__V1beta1__CapacityRequirements   *message,
+                      uint8_t             *out);
+size_t k8s__io__api__resource__v1beta1__capacity_requirements__pack_to_buffer
+                     (const K8s__Io__Api__Resource__V1beta1__CapacityRequirements   *message,
+                      ProtobufCBuffer     *buffer);
+K8s__Io__Api__Resource__V1beta1__CapacityRequirements *
+       k8s__io__api__resource__v1beta1__capacity_requirements__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   k8s__io__api__resource__v1beta1__capacity_requirements__free_unpacked
+                     (K8s__Io__Api__Resource__V1beta1__CapacityRequirements *message,
+                      ProtobufCAllocator *allocator);
+/* K8s__Io__Api__Resource__V1beta1__Counter methods */
+void   k8s__io__api__resource__v1beta1__counter__init
+                     (K8s__Io__Api__Resource__V1beta1__Counter         *message);
+size_t k8s__io__api__resource__v1beta1__counter__get_packed_size
+                     (const K8s__Io__Api__Resource__V1beta1__Counter   *message);
+size_t k8s__io__api__resource__v1beta1__counter__pack
+                     (const K8s__Io__Api__Resource__V1beta1__Counter   *message,
+                      uint8_t             *out);
+size_t k8s__io__api__resource__v1beta1__counter__pack_to_buffer
+                     (const K8s__Io__Api__Resource__V1beta1__Counter   *message,
+                      ProtobufCBuffer     *buffer);
+K8s__Io__Api__Resource__V1beta1__Counter *
+       k8s__io__api__resource__v1beta1__counter__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   k8s__io__api__resource__v1beta1__counter__free_unpacked
+                     (K8s__Io__Api__Resource__V1beta1__Counter *message,
+                      ProtobufCAllocator *allocator);
+/* K8s__Io__Api__Resource__V1beta1__CounterSet__CountersEntry methods */
+void   k8s__io__api__resource__v1beta1__counter_set__counters_entry__init
+                     (K8s__Io__Api__Resource__V1beta1__CounterSet__CountersEntry         *message);
+/* K8s__Io__Api__Resource__V1beta1__CounterSet methods */
+void   k8s__io__api__resource__v1beta1__counter_set__init
+                     (K8s__Io__Api__Resource__V1beta1__CounterSet         *message);
+size_t k8s__io__api__resource__v1beta1__counter_set__get_packed_size
+                     (const K8s__Io__Api__Resource__V1beta1__CounterSet   *message);
+size_t k8s__io__api__resource__v1beta1__counter_set__pack
+                     (const K8s__Io__Api__Resource__V1beta1__CounterSet   *message,
+                      uint8_t             *out);
+size_t k8s__io__api__resource__v1beta1__counter_set__pack_to_buffer
+                     (const K8s__Io__Api__Resource__V1beta1__CounterSet   *message,
+                      ProtobufCBuffer     *buffer);
+K8s__Io__Api__Resource__V1beta1__CounterSet *
+       k8s__io__api__resource__v1beta1__counter_set__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   k8s__io__api__resource__v1beta1__counter_set__free_unpacked
+                     (K8s__Io__Api__Resource__V1beta1__CounterSet *message,
                       ProtobufCAllocator *allocator);
 /* K8s__Io__Api__Resource__V1beta1__Device methods */
 void   k8s__io__api__resource__v1beta1__device__init
@@ -1200,6 +1759,28 @@ K8s__Io__Api__Resource__V1beta1__DeviceConstraint *
 void   k8s__io__api__resource__v1beta1__device_constraint__free_unpacked
                      (K8s__Io__Api__Resource__V1beta1__DeviceConstraint *message,
                       ProtobufCAllocator *allocator);
+/* K8s__Io__Api__Resource__V1beta1__DeviceCounterConsumption__CountersEntry methods */
+void   k8s__io__api__resource__v1beta1__device_counter_consumption__counters_entry__init
+                     (K8s__Io__Api__Resource__V1beta1__DeviceCounterConsumption__CountersEntry         *message);
+/* K8s__Io__Api__Resource__V1beta1__DeviceCounterConsumption methods */
+void   k8s__io__api__resource__v1beta1__device_counter_consumption__init
+                     (K8s__Io__Api__Resource__V1beta1__DeviceCounterConsumption         *message);
+size_t k8s__io__api__resource__v1beta1__device_counter_consumption__get_packed_size
+                     (const K8s__Io__Api__Resource__V1beta1__DeviceCounterConsumption   *message);
+size_t k8s__io__api__resource__v1beta1__device_counter_consumption__pack
+                     (const K8s__Io__Api__Resource__V1beta1__DeviceCounterConsumption   *message,
+                      uint8_t             *out);
+size_t k8s__io__api__resource__v1beta1__device_counter_consumption__pack_to_buffer
+                     (const K8s__Io__Api__Resource__V1beta1__DeviceCounterConsumption   *message,
+                      ProtobufCBuffer     *buffer);
+K8s__Io__Api__Resource__V1beta1__DeviceCounterConsumption *
+       k8s__io__api__resource__v1beta1__device_counter_consumption__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   k8s__io__api__resource__v1beta1__device_counter_consumption__free_unpacked
+                     (K8s__Io__Api__Resource__V1beta1__DeviceCounterConsumption *message,
+                      ProtobufCAllocator *allocator);
 /* K8s__Io__Api__Resource__V1beta1__DeviceRequest methods */
 void   k8s__io__api__resource__v1beta1__device_request__init
                      (K8s__Io__Api__Resource__V1beta1__DeviceRequest         *message);
@@ -1219,6 +1800,9 @@ K8s__Io__Api__Resource__V1beta1__DeviceRequest *
 void   k8s__io__api__resource__v1beta1__device_request__free_unpacked
                      (K8s__Io__Api__Resource__V1beta1__DeviceRequest *message,
                       ProtobufCAllocator *allocator);
+/* K8s__Io__Api__Resource__V1beta1__DeviceRequestAllocationResult__ConsumedCapacityEntry methods */
+void   k8s__io__api__resource__v1beta1__device_request_allocation_result__consumed_capacity_entry__init
+                     (K8s__Io__Api__Resource__V1beta1__DeviceRequestAllocationResult__ConsumedCapacityEntry         *message);
 /* K8s__Io__Api__Resource__V1beta1__DeviceRequestAllocationResult methods */
 void   k8s__io__api__resource__v1beta1__device_request_allocation_result__init
                      (K8s__Io__Api__Resource__V1beta1__DeviceRequestAllocationResult         *message);
@@ -1257,6 +1841,63 @@ K8s__Io__Api__Resource__V1beta1__DeviceSelector *
 void   k8s__io__api__resource__v1beta1__device_selector__free_unpacked
                      (K8s__Io__Api__Resource__V1beta1__DeviceSelector *message,
                       ProtobufCAllocator *allocator);
+/* K8s__Io__Api__Resource__V1beta1__DeviceSubRequest methods */
+void   k8s__io__api__resource__v1beta1__device_sub_request__init
+                     (K8s__Io__Api__Resource__V1beta1__DeviceSubRequest         *message);
+size_t k8s__io__api__resource__v1beta1__device_sub_request__get_packed_size
+                     (const K8s__Io__Api__Resource__V1beta1__DeviceSubRequest   *message);
+size_t k8s__io__api__resource__v1beta1__device_sub_request__pack
+                     (const K8s__Io__Api__Resource__V1beta1__DeviceSubRequest   *message,
+                      uint8_t             *out);
+size_t k8s__io__api__resource__v1beta1__device_sub_request__pack_to_buffer
+                     (const K8s__Io__Api__Resource__V1beta1__DeviceSubRequest   *message,
+                      ProtobufCBuffer     *buffer);
+K8s__Io__Api__Resource__V1beta1__DeviceSubRequest *
+       k8s__io__api__resource__v1beta1__device_sub_request__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   k8s__io__api__resource__v1beta1__device_sub_request__free_unpacked
+                     (K8s__Io__Api__Resource__V1beta1__DeviceSubRequest *message,
+                      ProtobufCAllocator *allocator);
+/* K8s__Io__Api__Resource__V1beta1__DeviceTaint methods */
+void   k8s__io__api__resource__v1beta1__device_taint__init
+                     (K8s__Io__Api__Resource__V1beta1__DeviceTaint         *message);
+size_t k8s__io__api__resource__v1beta1__device_taint__get_packed_size
+                     (const K8s__Io__Api__Resource__V1beta1__DeviceTaint   *message);
+size_t k8s__io__api__resource__v1beta1__device_taint__pack
+                     (const K8s__Io__Api__Resource__V1beta1__DeviceTaint   *message,
+                      uint8_t             *out);
+size_t k8s__io__api__resource__v1beta1__device_taint__pack_to_buffer
+                     (const K8s__Io__Api__Resource__V1beta1__DeviceTaint   *message,
+                      ProtobufCBuffer     *buffer);
+K8s__Io__Api__Resource__V1beta1__DeviceTaint *
+       k8s__io__api__resource__v1beta1__device_taint__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   k8s__io__api__resource__v1beta1__device_taint__free_unpacked
+                     (K8s__Io__Api__Resource__V1beta1__DeviceTaint *message,
+                      ProtobufCAllocator *allocator);
+/* K8s__Io__Api__Resource__V1beta1__DeviceToleration methods */
+void   k8s__io__api__resource__v1beta1__device_toleration__init
+                     (K8s__Io__Api__Resource__V1beta1__DeviceToleration         *message);
+size_t k8s__io__api__resource__v1beta1__device_toleration__get_packed_size
+                     (const K8s__Io__Api__Resource__V1beta1__DeviceToleration   *message);
+size_t k8s__io__api__resource__v1beta1__device_toleration__pack
+                     (const K8s__Io__Api__Resource__V1beta1__DeviceToleration   *message,
+                      uint8_t             *out);
+size_t k8s__io__api__resource__v1beta1__device_toleration__pack_to_buffer
+                     (const K8s__Io__Api__Resource__V1beta1__DeviceToleration   *message,
+                      ProtobufCBuffer     *buffer);
+K8s__Io__Api__Resource__V1beta1__DeviceToleration *
+       k8s__io__api__resource__v1beta1__device_toleration__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   k8s__io__api__resource__v1beta1__device_toleration__free_unpacked
+                     (K8s__Io__Api__Resource__V1beta1__DeviceToleration *message,
+                      ProtobufCAllocator *allocator);
 /* K8s__Io__Api__Resource__V1beta1__NetworkDeviceData methods */
 void   k8s__io__api__resource__v1beta1__network_device_data__init
                      (K8s__Io__Api__Resource__V1beta1__NetworkDeviceData         *message);
@@ -1275,6 +1916,25 @@ K8s__Io__Api__Resource__V1beta1__NetworkDeviceData *
                       const uint8_t       *data);
 void   k8s__io__api__resource__v1beta1__network_device_data__free_unpacked
                      (K8s__Io__Api__Resource__V1beta1__NetworkDeviceData *message,
+                      ProtobufCAllocator *allocator);
+/* K8s__Io__Api__Resource__V1beta1__NodeAllocatableResourceMapping methods */
+void   k8s__io__api__resource__v1beta1__node_allocatable_resource_mapping__init
+                     (K8s__Io__Api__Resource__V1beta1__NodeAllocatableResourceMapping         *message);
+size_t k8s__io__api__resource__v1beta1__node_allocatable_resource_mapping__get_packed_size
+                     (const K8s__Io__Api__Resource__V1beta1__NodeAllocatableResourceMapping   *message);
+size_t k8s__io__api__resource__v1beta1__node_allocatable_resource_mapping__pack
+                     (const K8s__Io__Api__Resource__V1beta1__NodeAllocatableResourceMapping   *message,
+                      uint8_t             *out);
+size_t k8s__io__api__resource__v1beta1__node_allocatable_resource_mapping__pack_to_buffer
+                     (const K8s__Io__Api__Resource__V1beta1__NodeAllocatableResourceMapping   *message,
+                      ProtobufCBuffer     *buffer);
+K8s__Io__Api__Resource__V1beta1__NodeAllocatableResourceMapping *
+       k8s__io__api__resource__v1beta1__node_allocatable_resource_mapping__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   k8s__io__api__resource__v1beta1__node_allocatable_resource_mapping__free_unpacked
+                     (K8s__Io__Api__Resource__V1beta1__NodeAllocatableResourceMapping *message,
                       ProtobufCAllocator *allocator);
 /* K8s__Io__Api__Resource__V1beta1__OpaqueDeviceConfiguration methods */
 void   k8s__io__api__resource__v1beta1__opaque_device_configuration__init
@@ -1537,11 +2197,35 @@ typedef void (*K8s__Io__Api__Resource__V1beta1__BasicDevice__AttributesEntry_Clo
 typedef void (*K8s__Io__Api__Resource__V1beta1__BasicDevice__CapacityEntry_Closure)
                  (const K8s__Io__Api__Resource__V1beta1__BasicDevice__CapacityEntry *message,
                   void *closure_data);
+typedef void (*K8s__Io__Api__Resource__V1beta1__BasicDevice__NodeAllocatableResourceMappingsEntry_Closure)
+                 (const K8s__Io__Api__Resource__V1beta1__BasicDevice__NodeAllocatableResourceMappingsEntry *message,
+                  void *closure_data);
 typedef void (*K8s__Io__Api__Resource__V1beta1__BasicDevice_Closure)
                  (const K8s__Io__Api__Resource__V1beta1__BasicDevice *message,
                   void *closure_data);
 typedef void (*K8s__Io__Api__Resource__V1beta1__CELDeviceSelector_Closure)
                  (const K8s__Io__Api__Resource__V1beta1__CELDeviceSelector *message,
+                  void *closure_data);
+typedef void (*K8s__Io__Api__Resource__V1beta1__CapacityRequestPolicy_Closure)
+                 (const K8s__Io__Api__Resource__V1beta1__CapacityRequestPolicy *message,
+                  void *closure_data);
+typedef void (*K8s__Io__Api__Resource__V1beta1__CapacityRequestPolicyRange_Closure)
+                 (const K8s__Io__Api__Resource__V1beta1__CapacityRequestPolicyRange *message,
+                  void *closure_data);
+typedef void (*K8s__Io__Api__Resource__V1beta1__CapacityRequirements__RequestsEntry_Closure)
+                 (const K8s__Io__Api__Resource__V1beta1__CapacityRequirements__RequestsEntry *message,
+                  void *closure_data);
+typedef void (*K8s__Io__Api__Resource__V1beta1__CapacityRequirements_Closure)
+                 (const K8s__Io__Api__Resource__V1beta1__CapacityRequirements *message,
+                  void *closure_data);
+typedef void (*K8s__Io__Api__Resource__V1beta1__Counter_Closure)
+                 (const K8s__Io__Api__Resource__V1beta1__Counter *message,
+                  void *closure_data);
+typedef void (*K8s__Io__Api__Resource__V1beta1__CounterSet__CountersEntry_Closure)
+                 (const K8s__Io__Api__Resource__V1beta1__CounterSet__CountersEntry *message,
+                  void *closure_data);
+typedef void (*K8s__Io__Api__Resource__V1beta1__CounterSet_Closure)
+                 (const K8s__Io__Api__Resource__V1beta1__CounterSet *message,
                   void *closure_data);
 typedef void (*K8s__Io__Api__Resource__V1beta1__Device_Closure)
                  (const K8s__Io__Api__Resource__V1beta1__Device *message,
@@ -1582,8 +2266,17 @@ typedef void (*K8s__Io__Api__Resource__V1beta1__DeviceConfiguration_Closure)
 typedef void (*K8s__Io__Api__Resource__V1beta1__DeviceConstraint_Closure)
                  (const K8s__Io__Api__Resource__V1beta1__DeviceConstraint *message,
                   void *closure_data);
+typedef void (*K8s__Io__Api__Resource__V1beta1__DeviceCounterConsumption__CountersEntry_Closure)
+                 (const K8s__Io__Api__Resource__V1beta1__DeviceCounterConsumption__CountersEntry *message,
+                  void *closure_data);
+typedef void (*K8s__Io__Api__Resource__V1beta1__DeviceCounterConsumption_Closure)
+                 (const K8s__Io__Api__Resource__V1beta1__DeviceCounterConsumption *message,
+                  void *closure_data);
 typedef void (*K8s__Io__Api__Resource__V1beta1__DeviceRequest_Closure)
                  (const K8s__Io__Api__Resource__V1beta1__DeviceRequest *message,
+                  void *closure_data);
+typedef void (*K8s__Io__Api__Resource__V1beta1__DeviceRequestAllocationResult__ConsumedCapacityEntry_Closure)
+                 (const K8s__Io__Api__Resource__V1beta1__DeviceRequestAllocationResult__ConsumedCapacityEntry *message,
                   void *closure_data);
 typedef void (*K8s__Io__Api__Resource__V1beta1__DeviceRequestAllocationResult_Closure)
                  (const K8s__Io__Api__Resource__V1beta1__DeviceRequestAllocationResult *message,
@@ -1591,8 +2284,20 @@ typedef void (*K8s__Io__Api__Resource__V1beta1__DeviceRequestAllocationResult_Cl
 typedef void (*K8s__Io__Api__Resource__V1beta1__DeviceSelector_Closure)
                  (const K8s__Io__Api__Resource__V1beta1__DeviceSelector *message,
                   void *closure_data);
+typedef void (*K8s__Io__Api__Resource__V1beta1__DeviceSubRequest_Closure)
+                 (const K8s__Io__Api__Resource__V1beta1__DeviceSubRequest *message,
+                  void *closure_data);
+typedef void (*K8s__Io__Api__Resource__V1beta1__DeviceTaint_Closure)
+                 (const K8s__Io__Api__Resource__V1beta1__DeviceTaint *message,
+                  void *closure_data);
+typedef void (*K8s__Io__Api__Resource__V1beta1__DeviceToleration_Closure)
+                 (const K8s__Io__Api__Resource__V1beta1__DeviceToleration *message,
+                  void *closure_data);
 typedef void (*K8s__Io__Api__Resource__V1beta1__NetworkDeviceData_Closure)
                  (const K8s__Io__Api__Resource__V1beta1__NetworkDeviceData *message,
+                  void *closure_data);
+typedef void (*K8s__Io__Api__Resource__V1beta1__NodeAllocatableResourceMapping_Closure)
+                 (const K8s__Io__Api__Resource__V1beta1__NodeAllocatableResourceMapping *message,
                   void *closure_data);
 typedef void (*K8s__Io__Api__Resource__V1beta1__OpaqueDeviceConfiguration_Closure)
                  (const K8s__Io__Api__Resource__V1beta1__OpaqueDeviceConfiguration *message,
@@ -1644,7 +2349,15 @@ extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__allocat
 extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__basic_device__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__basic_device__attributes_entry__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__basic_device__capacity_entry__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__basic_device__node_allocatable_resource_mappings_entry__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__celdevice_selector__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__capacity_request_policy__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__capacity_request_policy_range__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__capacity_requirements__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__capacity_requirements__requests_entry__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__counter__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__counter_set__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__counter_set__counters_entry__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__device__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__device_allocation_configuration__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__device_allocation_result__descriptor;
@@ -1658,10 +2371,17 @@ extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__device_
 extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__device_class_spec__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__device_configuration__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__device_constraint__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__device_counter_consumption__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__device_counter_consumption__counters_entry__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__device_request__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__device_request_allocation_result__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__device_request_allocation_result__consumed_capacity_entry__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__device_selector__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__device_sub_request__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__device_taint__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__device_toleration__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__network_device_data__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__node_allocatable_resource_mapping__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__opaque_device_configuration__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__resource_claim__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__resource__v1beta1__resource_claim_consumer_reference__descriptor;

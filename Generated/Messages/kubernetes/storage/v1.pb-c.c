@@ -784,6 +784,102 @@ void   k8s__io__api__storage__v1__volume_attachment_status__free_unpacked
   assert(message->base.descriptor == &k8s__io__api__storage__v1__volume_attachment_status__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+void   k8s__io__api__storage__v1__volume_attributes_class__parameters_entry__init
+                     (K8s__Io__Api__Storage__V1__VolumeAttributesClass__ParametersEntry         *message)
+{
+  static const K8s__Io__Api__Storage__V1__VolumeAttributesClass__ParametersEntry init_value = K8S__IO__API__STORAGE__V1__VOLUME_ATTRIBUTES_CLASS__PARAMETERS_ENTRY__INIT;
+  *message = init_value;
+}
+void   k8s__io__api__storage__v1__volume_attributes_class__init
+                     (K8s__Io__Api__Storage__V1__VolumeAttributesClass         *message)
+{
+  static const K8s__Io__Api__Storage__V1__VolumeAttributesClass init_value = K8S__IO__API__STORAGE__V1__VOLUME_ATTRIBUTES_CLASS__INIT;
+  *message = init_value;
+}
+size_t k8s__io__api__storage__v1__volume_attributes_class__get_packed_size
+                     (const K8s__Io__Api__Storage__V1__VolumeAttributesClass *message)
+{
+  assert(message->base.descriptor == &k8s__io__api__storage__v1__volume_attributes_class__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t k8s__io__api__storage__v1__volume_attributes_class__pack
+                     (const K8s__Io__Api__Storage__V1__VolumeAttributesClass *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &k8s__io__api__storage__v1__volume_attributes_class__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t k8s__io__api__storage__v1__volume_attributes_class__pack_to_buffer
+                     (const K8s__Io__Api__Storage__V1__VolumeAttributesClass *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &k8s__io__api__storage__v1__volume_attributes_class__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+K8s__Io__Api__Storage__V1__VolumeAttributesClass *
+       k8s__io__api__storage__v1__volume_attributes_class__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (K8s__Io__Api__Storage__V1__VolumeAttributesClass *)
+     protobuf_c_message_unpack (&k8s__io__api__storage__v1__volume_attributes_class__descriptor,
+                                allocator, len, data);
+}
+void   k8s__io__api__storage__v1__volume_attributes_class__free_unpacked
+                     (K8s__Io__Api__Storage__V1__VolumeAttributesClass *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &k8s__io__api__storage__v1__volume_attributes_class__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
+void   k8s__io__api__storage__v1__volume_attributes_class_list__init
+                     (K8s__Io__Api__Storage__V1__VolumeAttributesClassList         *message)
+{
+  static const K8s__Io__Api__Storage__V1__VolumeAttributesClassList init_value = K8S__IO__API__STORAGE__V1__VOLUME_ATTRIBUTES_CLASS_LIST__INIT;
+  *message = init_value;
+}
+size_t k8s__io__api__storage__v1__volume_attributes_class_list__get_packed_size
+                     (const K8s__Io__Api__Storage__V1__VolumeAttributesClassList *message)
+{
+  assert(message->base.descriptor == &k8s__io__api__storage__v1__volume_attributes_class_list__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t k8s__io__api__storage__v1__volume_attributes_class_list__pack
+                     (const K8s__Io__Api__Storage__V1__VolumeAttributesClassList *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &k8s__io__api__storage__v1__volume_attributes_class_list__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t k8s__io__api__storage__v1__volume_attributes_class_list__pack_to_buffer
+                     (const K8s__Io__Api__Storage__V1__VolumeAttributesClassList *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &k8s__io__api__storage__v1__volume_attributes_class_list__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+K8s__Io__Api__Storage__V1__VolumeAttributesClassList *
+       k8s__io__api__storage__v1__volume_attributes_class_list__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (K8s__Io__Api__Storage__V1__VolumeAttributesClassList *)
+     protobuf_c_message_unpack (&k8s__io__api__storage__v1__volume_attributes_class_list__descriptor,
+                                allocator, len, data);
+}
+void   k8s__io__api__storage__v1__volume_attributes_class_list__free_unpacked
+                     (K8s__Io__Api__Storage__V1__VolumeAttributesClassList *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &k8s__io__api__storage__v1__volume_attributes_class_list__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 void   k8s__io__api__storage__v1__volume_error__init
                      (K8s__Io__Api__Storage__V1__VolumeError         *message)
 {
@@ -976,7 +1072,7 @@ const ProtobufCMessageDescriptor k8s__io__api__storage__v1__csidriver_list__desc
   (ProtobufCMessageInit) k8s__io__api__storage__v1__csidriver_list__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor k8s__io__api__storage__v1__csidriver_spec__field_descriptors[8] =
+static const ProtobufCFieldDescriptor k8s__io__api__storage__v1__csidriver_spec__field_descriptors[11] =
 {
   {
     "attachRequired",
@@ -1074,13 +1170,52 @@ static const ProtobufCFieldDescriptor k8s__io__api__storage__v1__csidriver_spec_
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "nodeAllocatableUpdatePeriodSeconds",
+    9,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_INT64,
+    offsetof(K8s__Io__Api__Storage__V1__CSIDriverSpec, has_nodeallocatableupdateperiodseconds),
+    offsetof(K8s__Io__Api__Storage__V1__CSIDriverSpec, nodeallocatableupdateperiodseconds),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "serviceAccountTokenInSecrets",
+    10,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(K8s__Io__Api__Storage__V1__CSIDriverSpec, has_serviceaccounttokeninsecrets),
+    offsetof(K8s__Io__Api__Storage__V1__CSIDriverSpec, serviceaccounttokeninsecrets),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "preventPodSchedulingIfMissing",
+    11,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(K8s__Io__Api__Storage__V1__CSIDriverSpec, has_preventpodschedulingifmissing),
+    offsetof(K8s__Io__Api__Storage__V1__CSIDriverSpec, preventpodschedulingifmissing),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned k8s__io__api__storage__v1__csidriver_spec__field_indices_by_name[] = {
   0,   /* field[0] = attachRequired */
   4,   /* field[4] = fsGroupPolicy */
+  8,   /* field[8] = nodeAllocatableUpdatePeriodSeconds */
   1,   /* field[1] = podInfoOnMount */
+  10,   /* field[10] = preventPodSchedulingIfMissing */
   6,   /* field[6] = requiresRepublish */
   7,   /* field[7] = seLinuxMount */
+  9,   /* field[9] = serviceAccountTokenInSecrets */
   3,   /* field[3] = storageCapacity */
   5,   /* field[5] = tokenRequests */
   2,   /* field[2] = volumeLifecycleModes */
@@ -1088,7 +1223,7 @@ static const unsigned k8s__io__api__storage__v1__csidriver_spec__field_indices_b
 static const ProtobufCIntRange k8s__io__api__storage__v1__csidriver_spec__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 8 }
+  { 0, 11 }
 };
 const ProtobufCMessageDescriptor k8s__io__api__storage__v1__csidriver_spec__descriptor =
 {
@@ -1098,7 +1233,7 @@ const ProtobufCMessageDescriptor k8s__io__api__storage__v1__csidriver_spec__desc
   "K8s__Io__Api__Storage__V1__CSIDriverSpec",
   "k8s.io.api.storage.v1",
   sizeof(K8s__Io__Api__Storage__V1__CSIDriverSpec),
-  8,
+  11,
   k8s__io__api__storage__v1__csidriver_spec__field_descriptors,
   k8s__io__api__storage__v1__csidriver_spec__field_indices_by_name,
   1,  k8s__io__api__storage__v1__csidriver_spec__number_ranges,
@@ -2103,7 +2238,173 @@ const ProtobufCMessageDescriptor k8s__io__api__storage__v1__volume_attachment_st
   (ProtobufCMessageInit) k8s__io__api__storage__v1__volume_attachment_status__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor k8s__io__api__storage__v1__volume_error__field_descriptors[2] =
+static const ProtobufCFieldDescriptor k8s__io__api__storage__v1__volume_attributes_class__parameters_entry__field_descriptors[2] =
+{
+  {
+    "key",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Storage__V1__VolumeAttributesClass__ParametersEntry, key),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "value",
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Storage__V1__VolumeAttributesClass__ParametersEntry, value),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned k8s__io__api__storage__v1__volume_attributes_class__parameters_entry__field_indices_by_name[] = {
+  0,   /* field[0] = key */
+  1,   /* field[1] = value */
+};
+static const ProtobufCIntRange k8s__io__api__storage__v1__volume_attributes_class__parameters_entry__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor k8s__io__api__storage__v1__volume_attributes_class__parameters_entry__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "k8s.io.api.storage.v1.VolumeAttributesClass.ParametersEntry",
+  "ParametersEntry",
+  "K8s__Io__Api__Storage__V1__VolumeAttributesClass__ParametersEntry",
+  "k8s.io.api.storage.v1",
+  sizeof(K8s__Io__Api__Storage__V1__VolumeAttributesClass__ParametersEntry),
+  2,
+  k8s__io__api__storage__v1__volume_attributes_class__parameters_entry__field_descriptors,
+  k8s__io__api__storage__v1__volume_attributes_class__parameters_entry__field_indices_by_name,
+  1,  k8s__io__api__storage__v1__volume_attributes_class__parameters_entry__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__storage__v1__volume_attributes_class__parameters_entry__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor k8s__io__api__storage__v1__volume_attributes_class__field_descriptors[3] =
+{
+  {
+    "metadata",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Storage__V1__VolumeAttributesClass, metadata),
+    &k8s__io__apimachinery__pkg__apis__meta__v1__object_meta__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "driverName",
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Storage__V1__VolumeAttributesClass, drivername),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "parameters",
+    3,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(K8s__Io__Api__Storage__V1__VolumeAttributesClass, n_parameters),
+    offsetof(K8s__Io__Api__Storage__V1__VolumeAttributesClass, parameters),
+    &k8s__io__api__storage__v1__volume_attributes_class__parameters_entry__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned k8s__io__api__storage__v1__volume_attributes_class__field_indices_by_name[] = {
+  1,   /* field[1] = driverName */
+  0,   /* field[0] = metadata */
+  2,   /* field[2] = parameters */
+};
+static const ProtobufCIntRange k8s__io__api__storage__v1__volume_attributes_class__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor k8s__io__api__storage__v1__volume_attributes_class__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "k8s.io.api.storage.v1.VolumeAttributesClass",
+  "VolumeAttributesClass",
+  "K8s__Io__Api__Storage__V1__VolumeAttributesClass",
+  "k8s.io.api.storage.v1",
+  sizeof(K8s__Io__Api__Storage__V1__VolumeAttributesClass),
+  3,
+  k8s__io__api__storage__v1__volume_attributes_class__field_descriptors,
+  k8s__io__api__storage__v1__volume_attributes_class__field_indices_by_name,
+  1,  k8s__io__api__storage__v1__volume_attributes_class__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__storage__v1__volume_attributes_class__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor k8s__io__api__storage__v1__volume_attributes_class_list__field_descriptors[2] =
+{
+  {
+    "metadata",
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Api__Storage__V1__VolumeAttributesClassList, metadata),
+    &k8s__io__apimachinery__pkg__apis__meta__v1__list_meta__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "items",
+    2,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(K8s__Io__Api__Storage__V1__VolumeAttributesClassList, n_items),
+    offsetof(K8s__Io__Api__Storage__V1__VolumeAttributesClassList, items),
+    &k8s__io__api__storage__v1__volume_attributes_class__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned k8s__io__api__storage__v1__volume_attributes_class_list__field_indices_by_name[] = {
+  1,   /* field[1] = items */
+  0,   /* field[0] = metadata */
+};
+static const ProtobufCIntRange k8s__io__api__storage__v1__volume_attributes_class_list__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor k8s__io__api__storage__v1__volume_attributes_class_list__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "k8s.io.api.storage.v1.VolumeAttributesClassList",
+  "VolumeAttributesClassList",
+  "K8s__Io__Api__Storage__V1__VolumeAttributesClassList",
+  "k8s.io.api.storage.v1",
+  sizeof(K8s__Io__Api__Storage__V1__VolumeAttributesClassList),
+  2,
+  k8s__io__api__storage__v1__volume_attributes_class_list__field_descriptors,
+  k8s__io__api__storage__v1__volume_attributes_class_list__field_indices_by_name,
+  1,  k8s__io__api__storage__v1__volume_attributes_class_list__number_ranges,
+  (ProtobufCMessageInit) k8s__io__api__storage__v1__volume_attributes_class_list__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor k8s__io__api__storage__v1__volume_error__field_descriptors[3] =
 {
   {
     "time",
@@ -2129,15 +2430,28 @@ static const ProtobufCFieldDescriptor k8s__io__api__storage__v1__volume_error__f
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "errorCode",
+    3,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_INT32,
+    offsetof(K8s__Io__Api__Storage__V1__VolumeError, has_errorcode),
+    offsetof(K8s__Io__Api__Storage__V1__VolumeError, errorcode),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned k8s__io__api__storage__v1__volume_error__field_indices_by_name[] = {
+  2,   /* field[2] = errorCode */
   1,   /* field[1] = message */
   0,   /* field[0] = time */
 };
 static const ProtobufCIntRange k8s__io__api__storage__v1__volume_error__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 2 }
+  { 0, 3 }
 };
 const ProtobufCMessageDescriptor k8s__io__api__storage__v1__volume_error__descriptor =
 {
@@ -2147,7 +2461,7 @@ const ProtobufCMessageDescriptor k8s__io__api__storage__v1__volume_error__descri
   "K8s__Io__Api__Storage__V1__VolumeError",
   "k8s.io.api.storage.v1",
   sizeof(K8s__Io__Api__Storage__V1__VolumeError),
-  2,
+  3,
   k8s__io__api__storage__v1__volume_error__field_descriptors,
   k8s__io__api__storage__v1__volume_error__field_indices_by_name,
   1,  k8s__io__api__storage__v1__volume_error__number_ranges,

@@ -38,6 +38,9 @@ typedef struct K8s__Io__Api__Storage__V1__VolumeAttachmentSource K8s__Io__Api__S
 typedef struct K8s__Io__Api__Storage__V1__VolumeAttachmentSpec K8s__Io__Api__Storage__V1__VolumeAttachmentSpec;
 typedef struct K8s__Io__Api__Storage__V1__VolumeAttachmentStatus K8s__Io__Api__Storage__V1__VolumeAttachmentStatus;
 typedef struct K8s__Io__Api__Storage__V1__VolumeAttachmentStatus__AttachmentMetadataEntry K8s__Io__Api__Storage__V1__VolumeAttachmentStatus__AttachmentMetadataEntry;
+typedef struct K8s__Io__Api__Storage__V1__VolumeAttributesClass K8s__Io__Api__Storage__V1__VolumeAttributesClass;
+typedef struct K8s__Io__Api__Storage__V1__VolumeAttributesClass__ParametersEntry K8s__Io__Api__Storage__V1__VolumeAttributesClass__ParametersEntry;
+typedef struct K8s__Io__Api__Storage__V1__VolumeAttributesClassList K8s__Io__Api__Storage__V1__VolumeAttributesClassList;
 typedef struct K8s__Io__Api__Storage__V1__VolumeError K8s__Io__Api__Storage__V1__VolumeError;
 typedef struct K8s__Io__Api__Storage__V1__VolumeNodeResources K8s__Io__Api__Storage__V1__VolumeNodeResources;
 
@@ -134,10 +137,25 @@ struct  K8s__Io__Api__Storage__V1__CSIDriverSpec
    */
   protobuf_c_boolean has_selinuxmount;
   protobuf_c_boolean selinuxmount;
+  /*
+   * How often the kubelet asks the driver anew how many volumes the node can attach. At least 10; never when not set.
+   */
+  protobuf_c_boolean has_nodeallocatableupdateperiodseconds;
+  int64_t nodeallocatableupdateperiodseconds;
+  /*
+   * Passes the tokens of `tokenRequests` among the secrets of NodePublishVolume, and not in its volume context.
+   */
+  protobuf_c_boolean has_serviceaccounttokeninsecrets;
+  protobuf_c_boolean serviceaccounttokeninsecrets;
+  /*
+   * Keeps pods with the driver's volumes off the nodes on which it is not registered.
+   */
+  protobuf_c_boolean has_preventpodschedulingifmissing;
+  protobuf_c_boolean preventpodschedulingifmissing;
 };
 #define K8S__IO__API__STORAGE__V1__CSIDRIVER_SPEC__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__storage__v1__csidriver_spec__descriptor) \
-    , 0, 0, 0, 0, 0,NULL, 0, 0, NULL, 0,NULL, 0, 0, 0, 0 }
+    , 0, 0, 0, 0, 0,NULL, 0, 0, NULL, 0,NULL, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0 }
 
 
 /*
@@ -511,6 +529,63 @@ struct  K8s__Io__Api__Storage__V1__VolumeAttachmentStatus
     , 0, 0, 0,NULL, NULL, NULL }
 
 
+struct  K8s__Io__Api__Storage__V1__VolumeAttributesClass__ParametersEntry
+{
+  ProtobufCMessage base;
+  char *key;
+  char *value;
+};
+#define K8S__IO__API__STORAGE__V1__VOLUME_ATTRIBUTES_CLASS__PARAMETERS_ENTRY__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__storage__v1__volume_attributes_class__parameters_entry__descriptor) \
+    , NULL, NULL }
+
+
+/*
+ * Settings of volumes that their CSI driver can change while they exist. A claim chooses a class by its name.
+ */
+struct  K8s__Io__Api__Storage__V1__VolumeAttributesClass
+{
+  ProtobufCMessage base;
+  /*
+   * The object's name, namespace, labels, annotations and what the server keeps about it.
+   */
+  K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__ObjectMeta *metadata;
+  /*
+   * The CSI driver that understands the parameters. It cannot be changed.
+   */
+  char *drivername;
+  /*
+   * The settings, in the driver's terms: at least one. They cannot be changed; a claim moves to another class instead.
+   */
+  size_t n_parameters;
+  K8s__Io__Api__Storage__V1__VolumeAttributesClass__ParametersEntry **parameters;
+};
+#define K8S__IO__API__STORAGE__V1__VOLUME_ATTRIBUTES_CLASS__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__storage__v1__volume_attributes_class__descriptor) \
+    , NULL, NULL, 0,NULL }
+
+
+/*
+ * A list of VolumeAttributesClass objects.
+ */
+struct  K8s__Io__Api__Storage__V1__VolumeAttributesClassList
+{
+  ProtobufCMessage base;
+  /*
+   * The version of the list, and where a further page of it begins.
+   */
+  K8s__Io__Apimachinery__Pkg__Apis__Meta__V1__ListMeta *metadata;
+  /*
+   * The objects of the list.
+   */
+  size_t n_items;
+  K8s__Io__Api__Storage__V1__VolumeAttributesClass **items;
+};
+#define K8S__IO__API__STORAGE__V1__VOLUME_ATTRIBUTES_CLASS_LIST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__storage__v1__volume_attributes_class_list__descriptor) \
+    , NULL, 0,NULL }
+
+
 /*
  * Something that went wrong with a volume.
  */
@@ -525,10 +600,15 @@ struct  K8s__Io__Api__Storage__V1__VolumeError
    * What it was. It must not hold secrets.
    */
   char *message;
+  /*
+   * The gRPC status code that the driver answered.
+   */
+  protobuf_c_boolean has_errorcode;
+  int32_t errorcode;
 };
 #define K8S__IO__API__STORAGE__V1__VOLUME_ERROR__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&k8s__io__api__storage__v1__volume_error__descriptor) \
-    , NULL, NULL }
+    , NULL, NULL, 0, 0 }
 
 
 /*
@@ -877,6 +957,47 @@ K8s__Io__Api__Storage__V1__VolumeAttachmentStatus *
 void   k8s__io__api__storage__v1__volume_attachment_status__free_unpacked
                      (K8s__Io__Api__Storage__V1__VolumeAttachmentStatus *message,
                       ProtobufCAllocator *allocator);
+/* K8s__Io__Api__Storage__V1__VolumeAttributesClass__ParametersEntry methods */
+void   k8s__io__api__storage__v1__volume_attributes_class__parameters_entry__init
+                     (K8s__Io__Api__Storage__V1__VolumeAttributesClass__ParametersEntry         *message);
+/* K8s__Io__Api__Storage__V1__VolumeAttributesClass methods */
+void   k8s__io__api__storage__v1__volume_attributes_class__init
+                     (K8s__Io__Api__Storage__V1__VolumeAttributesClass         *message);
+size_t k8s__io__api__storage__v1__volume_attributes_class__get_packed_size
+                     (const K8s__Io__Api__Storage__V1__VolumeAttributesClass   *message);
+size_t k8s__io__api__storage__v1__volume_attributes_class__pack
+                     (const K8s__Io__Api__Storage__V1__VolumeAttributesClass   *message,
+                      uint8_t             *out);
+size_t k8s__io__api__storage__v1__volume_attributes_class__pack_to_buffer
+                     (const K8s__Io__Api__Storage__V1__VolumeAttributesClass   *message,
+                      ProtobufCBuffer     *buffer);
+K8s__Io__Api__Storage__V1__VolumeAttributesClass *
+       k8s__io__api__storage__v1__volume_attributes_class__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   k8s__io__api__storage__v1__volume_attributes_class__free_unpacked
+                     (K8s__Io__Api__Storage__V1__VolumeAttributesClass *message,
+                      ProtobufCAllocator *allocator);
+/* K8s__Io__Api__Storage__V1__VolumeAttributesClassList methods */
+void   k8s__io__api__storage__v1__volume_attributes_class_list__init
+                     (K8s__Io__Api__Storage__V1__VolumeAttributesClassList         *message);
+size_t k8s__io__api__storage__v1__volume_attributes_class_list__get_packed_size
+                     (const K8s__Io__Api__Storage__V1__VolumeAttributesClassList   *message);
+size_t k8s__io__api__storage__v1__volume_attributes_class_list__pack
+                     (const K8s__Io__Api__Storage__V1__VolumeAttributesClassList   *message,
+                      uint8_t             *out);
+size_t k8s__io__api__storage__v1__volume_attributes_class_list__pack_to_buffer
+                     (const K8s__Io__Api__Storage__V1__VolumeAttributesClassList   *message,
+                      ProtobufCBuffer     *buffer);
+K8s__Io__Api__Storage__V1__VolumeAttributesClassList *
+       k8s__io__api__storage__v1__volume_attributes_class_list__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   k8s__io__api__storage__v1__volume_attributes_class_list__free_unpacked
+                     (K8s__Io__Api__Storage__V1__VolumeAttributesClassList *message,
+                      ProtobufCAllocator *allocator);
 /* K8s__Io__Api__Storage__V1__VolumeError methods */
 void   k8s__io__api__storage__v1__volume_error__init
                      (K8s__Io__Api__Storage__V1__VolumeError         *message);
@@ -974,6 +1095,15 @@ typedef void (*K8s__Io__Api__Storage__V1__VolumeAttachmentStatus__AttachmentMeta
 typedef void (*K8s__Io__Api__Storage__V1__VolumeAttachmentStatus_Closure)
                  (const K8s__Io__Api__Storage__V1__VolumeAttachmentStatus *message,
                   void *closure_data);
+typedef void (*K8s__Io__Api__Storage__V1__VolumeAttributesClass__ParametersEntry_Closure)
+                 (const K8s__Io__Api__Storage__V1__VolumeAttributesClass__ParametersEntry *message,
+                  void *closure_data);
+typedef void (*K8s__Io__Api__Storage__V1__VolumeAttributesClass_Closure)
+                 (const K8s__Io__Api__Storage__V1__VolumeAttributesClass *message,
+                  void *closure_data);
+typedef void (*K8s__Io__Api__Storage__V1__VolumeAttributesClassList_Closure)
+                 (const K8s__Io__Api__Storage__V1__VolumeAttributesClassList *message,
+                  void *closure_data);
 typedef void (*K8s__Io__Api__Storage__V1__VolumeError_Closure)
                  (const K8s__Io__Api__Storage__V1__VolumeError *message,
                   void *closure_data);
@@ -1005,6 +1135,9 @@ extern const ProtobufCMessageDescriptor k8s__io__api__storage__v1__volume_attach
 extern const ProtobufCMessageDescriptor k8s__io__api__storage__v1__volume_attachment_spec__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__storage__v1__volume_attachment_status__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__storage__v1__volume_attachment_status__attachment_metadata_entry__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__storage__v1__volume_attributes_class__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__storage__v1__volume_attributes_class__parameters_entry__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__api__storage__v1__volume_attributes_class_list__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__storage__v1__volume_error__descriptor;
 extern const ProtobufCMessageDescriptor k8s__io__api__storage__v1__volume_node_resources__descriptor;
 

@@ -1,4 +1,5 @@
 internal import Core
+internal import KubernetesAPI
 internal import Linux
 
 /// The settings of a node, from all of their sources. Every command that starts a node follows one rule: a setting
@@ -186,8 +187,14 @@ package struct ClusterConfiguration: Sendable {
         self.file.flags[flag] == self.flags[flag] ? self.file.origins[flag] : nil
     }
 
-    /// One sentence for each key of the configuration file that has no effect, or has been removed.
+    /// Sentences about the settings that have no effect.
     var remarks: [String] {
+        let gates = (try? FeatureGates(parsing: self.flags["--feature-gates"] ?? ""))?.withoutEffect ?? []
+        return self.fileRemarks + gates.map { "The feature gate \($0) has no effect in Martlet." }
+    }
+
+    /// One sentence for each key of the configuration file that has no effect, or has been removed.
+    private var fileRemarks: [String] {
         guard self.filePath != nil else {
             let files = (try? SettingsFile.files(at: SettingsFile.defaultPath)) ?? []
             return files.prefix(1).map { "\($0) is not read, because this cluster has its own --state-dir." }

@@ -1,12 +1,14 @@
 internal import ArgumentParser
 package import KubernetesAPI
+package import Logging
 
-/// The `--feature-gates` flag, shared by all components: enables features that are off in Kubernetes 1.32.
+/// The `--feature-gates` flag, shared by all components.
 package struct FeatureGateFlags: ParsableArguments {
     @Option(
         help: ArgumentHelp(
-            "Features to switch on, as in ImageVolume=true,AllBeta=true.",
-            discussion: "There are \(FeatureGates.names.joined(separator: ", "))."
+            "Features to switch on or off, as in HPAScaleToZero=true,EnvFiles=false.",
+            discussion: "Every gate of Kubernetes is accepted. These have an effect: AllAlpha, AllBeta, "
+                + "\(Feature.allCases.map(\.rawValue).sorted().joined(separator: ", "))."
         )
     )
     var featureGates: [String] = []
@@ -21,5 +23,13 @@ package struct FeatureGateFlags: ParsableArguments {
         } catch {
             throw BootstrapError(.badOption, "--feature-gates: \(error)")
         }
+    }
+}
+
+extension FeatureGates {
+    /// Names the gates that were set but have no effect. A program calls this once, when it starts.
+    package func logThoseWithoutEffect(to logger: Logger) {
+        let names = self.withoutEffect.joined(separator: ", ")
+        if !names.isEmpty { logger.warning("these feature gates have no effect", metadata: ["gates": "\(names)"]) }
     }
 }

@@ -9,7 +9,6 @@ internal import Runtime
 extension ClusterOptions {
     /// The flags that produce these options, by name. Values that have several spellings are normalized.
     package var flags: [String: String] {
-        let features = Feature.allCases.filter { self.features.has($0) }.map { "\($0.rawValue)=true" }
         let always = [
             "--role": self.role.rawValue,
             "--data-dir": self.dataDirectory,
@@ -31,7 +30,7 @@ extension ClusterOptions {
             "--pod-max-pids": "\(self.podProcessesMax)",
             "--certificate-validity-seconds": "\(self.certificateValidity.components.seconds)",
             "--terminated-pod-gc-threshold": "\(self.terminatedPodThreshold)",
-            "--feature-gates": features.joined(separator: ","),
+            "--feature-gates": self.features.description,
             "--control-plane-endpoint": self.endpoint?.description ?? "",
             "--network-backend": self.networkBackend.rawValue,
             "--control-plane-vip": self.virtualIP?.description ?? "",

@@ -2,6 +2,13 @@
 enum VersionSkew {
     /// The number of minor versions that a kubelet may be behind the API server.
     private static let kubeletLagMax = 3
+    /// The two ends of the one longer step: Martlet went from 1.32 straight to 1.36, and the two work together.
+    private static let longStep: Set<Int> = [32, 36]
+
+    /// True if components of these versions can run side by side, and a node can go from either to the other.
+    private static func areAdjacent(_ one: Int, _ other: Int) -> Bool {
+        abs(one - other) <= 1 || [one, other] == Self.longStep
+    }
 
     /// Returns the minor version of the first Kubernetes version in a text, such as 32 for `v1.32.3`.
     static func minor(in text: String) -> Int? {
@@ -12,7 +19,7 @@ enum VersionSkew {
     static func objection(kubelet: Int, server: Int) -> String? {
         let pair = "a kubelet of v1.\(kubelet) and an API server of v1.\(server)"
         if kubelet > server { return "\(pair): the kubelet may not be newer; upgrade the control planes first" }
-        guard server - kubelet > Self.kubeletLagMax else { return nil }
+        guard server - kubelet > Self.kubeletLagMax, !Self.areAdjacent(kubelet, server) else { return nil }
         return "\(pair): the kubelet may be \(Self.kubeletLagMax) minor versions behind at most; upgrade it first"
     }
 
@@ -23,12 +30,12 @@ enum VersionSkew {
     static func objections(from old: Int, to new: Int, controlPlanes: [String: Int], workers: [String: Int]) -> [String]
     {
         let skip = "v1.\(old) to v1.\(new) skips a minor version: go through each in turn"
-        let apart = controlPlanes.filter { abs($0.value - new) > 1 }.map {
+        let apart = controlPlanes.filter { !Self.areAdjacent($0.value, new) }.map {
             "\($0.key): API servers of v1.\($0.value) and v1.\(new) are more than one minor version apart"
         }
         let kubelets = workers.compactMap { name, version in
             Self.objection(kubelet: version, server: new).map { "\(name): \($0)" }
         }
-        return (abs(new - old) > 1 ? [skip] : []) + (apart + kubelets).sorted()
+        return (Self.areAdjacent(old, new) ? [] : [skip]) + (apart + kubelets).sorted()
     }
 }

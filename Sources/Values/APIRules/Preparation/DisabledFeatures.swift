@@ -1,16 +1,13 @@
 package import KubernetesAPI
 package import Wire
 
-/// Handles the feature gates that are off by default in Kubernetes 1.32. Their fields are dropped from a write, unless
-/// the object already used the feature or the gate is enabled.
+/// Drops the fields of disabled feature gates from a write, unless the object already used the feature.
 package enum DisabledFeatures {
     /// The feature-gated fields of one message type.
     private struct Plan {
         struct Field {
             var number: Int
             var feature: String
-            /// The field's value while the feature is disabled; nil: unset.
-            var standard: Value?
         }
 
         var fields: [Field] = []
@@ -18,29 +15,13 @@ package enum DisabledFeatures {
         var children: [Int] = []
     }
 
-    private static let features: Set<String> = [
-        "ClusterTrustBundleProjection", "CoordinatedLeaderElection", "DynamicResourceAllocation", "ImageVolume",
-        "InPlacePodVerticalScaling", "InPlacePodVerticalScalingAllocatedStatus", "PodLevelResources", "ProcMountType",
-        "ResourceHealthStatus", "SELinuxChangePolicy", "SupplementalGroupsPolicy", "UserNamespacesSupport",
-        "VolumeAttributesClass", "MaxUnavailableStatefulSet", "DRAAdminAccess", "DRAResourceClaimDeviceStatus",
-    ]
-
-    /// The feature gates of fields for which the schema names none.
-    private static let others = [
-        "k8s.io.api.core.v1.PodSpec.hostUsers": "UserNamespacesSupport",
-        "k8s.io.api.core.v1.SecurityContext.procMount": "ProcMountType",
-        "k8s.io.api.apps.v1.RollingUpdateStatefulSetStrategy.maxUnavailable": "MaxUnavailableStatefulSet",
-    ]
-
     private static let plans: [MessageSchema: Plan] = {
         var plans: [MessageSchema: Plan] = [:]
-        // A node may report its runtime's features regardless of feature gates.
-        for schema in MessageSchema.all where schema.shortName != "NodeRuntimeHandlerFeatures" {
+        let fewest = FeatureGates(without: Set(Feature.allCases))
+        for schema in MessageSchema.all {
             let fields = schema.fields.compactMap { field -> Plan.Field? in
-                let feature = field.featureGate ?? Self.others["\(schema.name).\(field.name)"]
-                guard let feature, Self.features.contains(feature) else { return nil }
-                let standard: Value? = feature == "ProcMountType" ? .string("Default") : nil
-                return Plan.Field(number: field.number, feature: feature, standard: standard)
+                guard let feature = field.featureGate, !fewest.has(named: feature) else { return nil }
+                return Plan.Field(number: field.number, feature: feature)
             }
             if !fields.isEmpty { plans[schema] = Plan(fields: fields) }
         }
@@ -63,7 +44,7 @@ package enum DisabledFeatures {
     ) {
         var features: Set<String> = []
         Self.collect(from: object, &features)
-        features = features.filter { !(Feature(rawValue: $0).map(gates.has) ?? false) }
+        features = features.filter { !gates.has(named: $0) }
         guard !features.isEmpty else { return }
         var known: Set<String> = []
         if let old { Self.collect(from: old, &known) }
@@ -74,9 +55,7 @@ package enum DisabledFeatures {
     /// Finds the features that an object makes use of.
     private static func collect(from message: Message, _ features: inout Set<String>) {
         guard let plan = Self.plans[message.schema] else { return }
-        for field in plan.fields {
-            if let value = message[field.number], value != field.standard { features.insert(field.feature) }
-        }
+        for field in plan.fields where message[field.number] != nil { features.insert(field.feature) }
         for number in plan.children {
             switch message[number] {
             case .message(let inner): Self.collect(from: inner, &features)
@@ -89,13 +68,8 @@ package enum DisabledFeatures {
 
     private static func drop(_ features: Set<String>, from message: inout Message) {
         guard let plan = Self.plans[message.schema] else { return }
-        if message.schema == CoreV1.PodSpec.schema, features.contains("ImageVolume") {
-            var spec = CoreV1.PodSpec(underlying: message)
-            Self.dropImageVolumes(from: &spec)
-            message = spec.underlying
-        }
         for field in plan.fields where features.contains(field.feature) && message[field.number] != nil {
-            message[field.number] = field.standard
+            message[field.number] = nil
         }
         for number in plan.children {
             switch message[number] {
@@ -112,22 +86,6 @@ package enum DisabledFeatures {
                 )
             default: break
             }
-        }
-    }
-
-    /// Removes image volumes entirely, together with their mounts.
-    private static func dropImageVolumes(from spec: inout CoreV1.PodSpec) {
-        let names = Set(spec.volumes.filter { $0.volumeSource.image != nil }.map(\.name))
-        guard !names.isEmpty else { return }
-        spec.volumes.removeAll { names.contains($0.name) }
-        for index in spec.containers.indices {
-            spec.containers[index].volumeMounts.removeAll { names.contains($0.name) }
-        }
-        for index in spec.initContainers.indices {
-            spec.initContainers[index].volumeMounts.removeAll { names.contains($0.name) }
-        }
-        for index in spec.ephemeralContainers.indices {
-            spec.ephemeralContainers[index].ephemeralContainerCommon.volumeMounts.removeAll { names.contains($0.name) }
         }
     }
 }
