@@ -7337,7 +7337,7 @@ static const martlet_field f1040[] = {  // k8s.io.api.batch.v1.PodFailurePolicyO
 static const uint16_t o1040[] = {0, 1, 2};
 
 static const martlet_field f1041[] = {  // k8s.io.api.batch.v1.PodFailurePolicyOnPodConditionsPattern
-    {.number = 1, .type = PROTOBUF_C_TYPE_STRING, .name = "type", .flags = MARTLET_REQUIRED, .json = "type", .enum_values = "ContainersReady|Initialized|Ready|PodScheduled|DisruptionTarget|PodReadyToStartContainers", .description = "The condition's type."},
+    {.number = 1, .type = PROTOBUF_C_TYPE_STRING, .name = "type", .flags = MARTLET_REQUIRED, .json = "type", .enum_values = "ContainersReady|Initialized|Ready|PodScheduled|DisruptionTarget|PodReadyToStartContainers|PodResizePending|PodResizeInProgress|AllContainersRestarting", .description = "The condition's type."},
     {.number = 2, .type = PROTOBUF_C_TYPE_STRING, .name = "status", .json = "status", .enum_values = "True|False|Unknown", .description = "The condition's status; True by default."},
 };
 static const uint16_t o1041[] = {0, 1};

@@ -41,18 +41,6 @@ extension BatchV1 {
         @inlinable package static var failed: Self { Self(rawValue: "Failed") }
     }
 
-    /// The values of `PodFailurePolicyOnPodConditionsPattern.type`.
-    @usableFromInline package struct PodFailurePolicyOnPodConditionsPatternType: OpenEnum {
-        @usableFromInline package let rawValue: String
-        @inlinable package init(rawValue: String) { self.rawValue = rawValue }
-        @inlinable package static var containersReady: Self { Self(rawValue: "ContainersReady") }
-        @inlinable package static var initialized: Self { Self(rawValue: "Initialized") }
-        @inlinable package static var ready: Self { Self(rawValue: "Ready") }
-        @inlinable package static var podScheduled: Self { Self(rawValue: "PodScheduled") }
-        @inlinable package static var disruptionTarget: Self { Self(rawValue: "DisruptionTarget") }
-        @inlinable package static var podReadyToStartContainers: Self { Self(rawValue: "PodReadyToStartContainers") }
-    }
-
     /// The values of `PodFailurePolicyRule.action`.
     @usableFromInline package struct PodFailurePolicyAction: OpenEnum {
         @usableFromInline package let rawValue: String
@@ -463,8 +451,8 @@ extension BatchV1 {
             set { self.underlying[optional: 1] = newValue }
         }
         /// In or NotIn.
-        package var `operator`: CoreV1.PodFailurePolicyOnExitCodesOperator {
-            get { CoreV1.PodFailurePolicyOnExitCodesOperator(rawValue: self.underlying[2]) }
+        package var `operator`: CoreV1.ExitCodesOperator {
+            get { CoreV1.ExitCodesOperator(rawValue: self.underlying[2]) }
             set { self.underlying[2] = newValue.rawValue }
         }
         /// The values to compare with. 0 is not allowed with In.
@@ -482,8 +470,8 @@ extension BatchV1 {
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The condition's type.
-        package var type: BatchV1.PodFailurePolicyOnPodConditionsPatternType {
-            get { BatchV1.PodFailurePolicyOnPodConditionsPatternType(rawValue: self.underlying[1]) }
+        package var type: CoreV1.PodConditionType {
+            get { CoreV1.PodConditionType(rawValue: self.underlying[1]) }
             set { self.underlying[1] = newValue.rawValue }
         }
         /// The condition's status; True by default.

@@ -120,7 +120,7 @@ extension CoreV1 {
     }
 
     /// The values of `ContainerRestartRuleOnExitCodes.operator`, `PodFailurePolicyOnExitCodesRequirement.operator`.
-    @usableFromInline package struct PodFailurePolicyOnExitCodesOperator: OpenEnum {
+    @usableFromInline package struct ExitCodesOperator: OpenEnum {
         @usableFromInline package let rawValue: String
         @inlinable package init(rawValue: String) { self.rawValue = rawValue }
         @inlinable package static var `in`: Self { Self(rawValue: "In") }
@@ -313,7 +313,8 @@ extension CoreV1 {
         @inlinable package static var failed: Self { Self(rawValue: "Failed") }
     }
 
-    /// The values of `PodCondition.type`, `PodReadinessGate.conditionType`.
+    /// The values of `PodCondition.type`, `PodReadinessGate.conditionType`,
+    /// `PodFailurePolicyOnPodConditionsPattern.type`.
     @usableFromInline package struct PodConditionType: OpenEnum {
         @usableFromInline package let rawValue: String
         @inlinable package init(rawValue: String) { self.rawValue = rawValue }
@@ -1581,8 +1582,8 @@ extension CoreV1 {
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Whether the exit code must be among the values (In) or not (NotIn).
-        package var `operator`: CoreV1.PodFailurePolicyOnExitCodesOperator {
-            get { CoreV1.PodFailurePolicyOnExitCodesOperator(rawValue: self.underlying[1]) }
+        package var `operator`: CoreV1.ExitCodesOperator {
+            get { CoreV1.ExitCodesOperator(rawValue: self.underlying[1]) }
             set { self.underlying[1] = newValue.rawValue }
         }
         /// Up to 255 exit codes.

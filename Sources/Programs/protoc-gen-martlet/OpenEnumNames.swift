@@ -60,7 +60,7 @@ enum OpenEnumNames {
         "PersistentVolumeStatus.phase": "PersistentVolumePhase",
         "PodCondition.type": "CoreV1.PodConditionType",
         "PodDisruptionBudgetSpec.unhealthyPodEvictionPolicy": "UnhealthyPodEvictionPolicy",
-        "PodFailurePolicyOnExitCodesRequirement.operator": "PodFailurePolicyOnExitCodesOperator",
+        "PodFailurePolicyOnExitCodesRequirement.operator": "ExitCodesOperator",
         "PodFailurePolicyRule.action": "PodFailurePolicyAction",
         "PodOS.name": "OSName",
         "PodSecurityContext.fsGroupChangePolicy": "PodFSGroupChangePolicy",
