@@ -1,7 +1,7 @@
 /// Identifiers made of random numbers.
-enum RandomText {
+package enum RandomText {
     /// A random UUID (RFC 9562 §5.4).
-    static func uuid(using generator: inout some RandomNumberGenerator) -> String {
+    package static func uuid(using generator: inout some RandomNumberGenerator) -> String {
         let high = generator.next() & 0xFFFF_FFFF_FFFF_0FFF | 0x4000
         let low = generator.next() & 0x3FFF_FFFF_FFFF_FFFF | 0x8000_0000_0000_0000
         return String(unsafeUninitializedCapacity: 36) { text in
