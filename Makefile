@@ -46,7 +46,7 @@ release_is_current = [ -x .build/release/martlet ] && [ -e $(RELEASE_STAMP) ] &&
 # Either build can end a cluster.
 BUILT_PROGRAM = $(firstword $(wildcard .build/release/martlet .build/debug/martlet) martlet)
 
-.PHONY: help deps peers test-deps build release release-bench package install docs hot-symbols test-build test test-unit test-long test-release test-vm lint format compare-release generate bench bench-store bench-api bench-scheduler bench-scale bench-node bench-cli bench-cluster bench-network bench-scrape soak pause simulate fuzz up stop reset
+.PHONY: help deps peers test-deps build release release-bench package install docs hot-symbols test-build test test-unit test-long test-release test-vm test-upgrade conformance lint format compare-release generate bench bench-store bench-api bench-scheduler bench-scale bench-node bench-cli bench-cluster bench-network bench-scrape soak pause simulate fuzz up stop reset
 
 help: ## Print this list.
 	@sed -n 's/^\([a-z-]*\):.*## /make \1\t/p' $(MAKEFILE_LIST)
@@ -156,6 +156,19 @@ test-release: test-deps test-build release ## Run the cluster tests, or those of
 test-vm: $(if $(DEB),,package) ## Try the package, or the file DEB, on two virtual Debian machines with systemd.
 	$(call install,qemu-system-x86 qemu-utils debootstrap openssh-client e2fsprogs)
 	$(SUDO) env ACCELERATOR=$(ACCELERATOR) Tests/Machines/run.sh $(or $(DEB),.build/package/martlet_*.deb)
+
+# The program for the next two targets: the optimized one if it is current, and else the quick one.
+CURRENT_PROGRAM = .build/$$($(release_is_current) && echo release || echo debug)/martlet
+
+test-upgrade: test-deps build ## Take a busy cluster of four nodes from the martlet FORMER to this one, and back.
+	@[ -x "$(FORMER)" ] || { echo "name the martlet of an earlier build with FORMER=FILE" >&2; exit 2; }
+	$(SUDO) env PATH="$(CURDIR)/.build/tools/bin:$$PATH" Tests/Release/upgrade.sh '$(FORMER)' $(CURRENT_PROGRAM)
+
+conformance: build ## Run Kubernetes' conformance suite, whose e2e.test is E2E, on three nodes of its own.
+	@[ -x "$(E2E)" ] || { echo "name the release's e2e.test with E2E=FILE" >&2; exit 2; }
+	$(call install,jq)
+	$(SUDO) env FOCUS='$(FOCUS)' JOBS='$(JOBS)' MIRROR='$(MIRROR)' LOGS='$(LOGS)' \
+	    Tests/Release/conformance.sh $(CURRENT_PROGRAM) '$(E2E)'
 
 compare-release: ## List what the running cluster's API lacks of a Kubernetes release, whose swagger.json is OPENAPI.
 	@[ -n "$(OPENAPI)" ] || { echo "name the release's api/openapi-spec/swagger.json with OPENAPI=FILE" >&2; exit 2; }

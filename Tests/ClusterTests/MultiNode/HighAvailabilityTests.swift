@@ -61,7 +61,7 @@ struct HighAvailabilityTests {
         let expected = [
             "upgraded": "/new/martlet",
             "same": "This node runs that version already",
-            "refused": "  - v1.32 to v1.34 skips a minor version: go through each in turn",
+            "refused": "  - v1.36 to v1.38 skips a minor version: go through each in turn",
             "rolled back": "the upgrade was rolled back\n/data/before-upgrade/martlet",
             "load": Self.unharmed,
             "pods": "same",

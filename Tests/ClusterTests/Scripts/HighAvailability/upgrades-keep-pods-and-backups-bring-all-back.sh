@@ -9,9 +9,9 @@ $D/new/martlet upgrade apply --data-dir $D/data > $D/upgrade 2>&1 || cat $D/upgr
 writes_go_on; runs | sed "s,$D,,"
 echo "== same"; $M upgrade plan --data-dir $D/data | tail -n 1 | cut -d : -f 1
 echo "== refused"
-fake 34; $M upgrade apply $D/fake --data-dir $D/data 2>&1 | tail -n 1
+fake 38; $M upgrade apply $D/fake --data-dir $D/data 2>&1 | tail -n 1
 echo "== rolled back"
-fake 32; rm $D/new/martlet; error $M upgrade apply $D/fake --data-dir $D/data
+fake 36; rm $D/new/martlet; error $M upgrade apply $D/fake --data-dir $D/data
 writes_go_on; runs | sed "s,$D,,"
 echo "== load"; end_load
 echo "== pods"; diff <(echo "$before") <(pods) && echo same

@@ -1,0 +1,66 @@
+#!/bin/bash
+# `make test-upgrade`: takes three control planes and a worker from a former build to this one and back, one node at a
+# time and under load. After each step, no object may be lost or changed, and no container restarted.
+# Usage: upgrade.sh FORMER MARTLET. Each program has its shim beside it.
+set -uo pipefail
+export PATH=$PATH:/usr/sbin:/sbin
+[ $$ = 1 ] || exec unshare --mount --net --pid --fork --mount-proc --kill-child "$BASH" "$0" "$@"
+former=$(realpath "$1") M=$(realpath "$2") here=$(dirname "$0") D=$(mktemp -d)
+F="--data-dir $D/data --state-dir $D/state --kubeconfig $D/kubeconfig"
+export KUBECONFIG=$D/kubeconfig KUBECACHEDIR=$D/cache
+# shellcheck source=../ClusterTests/MultiNode/local-cluster.sh
+. "$here/../ClusterTests/MultiNode/local-cluster.sh"
+until_true() { local end=$((SECONDS + 180)); until "$@" > $D/tried 2>&1; do ((SECONDS < end)) || return; sleep 0.5; done; }
+must() { "$@" > $D/output 2>&1 || { echo "failed: $*"; tail -n 40 $D/output $D/tried; exit 1; }; }
+trap '$M reset --force --delete-volumes $F >/dev/null; rm -rf $D' EXIT
+trap 'exit 130' INT TERM
+ip link set lo up
+
+# What users wrote into the objects, and which ReplicaSets, revisions, pods and containers exist.
+state() {
+    kubectl get -f $here/objects.yaml -f $here/custom-object.yaml -o json | jq -cS '.items[] | del(.status)
+        | .metadata |= {name, uid, labels} | del(.. | nulls) | del(.. | select(. == {}))'
+    kubectl get -n shop replicasets,controllerrevisions -o name
+    kubectl get -n shop pods -o json | jq -c '.items[] | [.metadata.name, .metadata.uid, .metadata.deletionTimestamp,
+        (.status | .phase, .podIP, (.initContainerStatuses + .containerStatuses | map(.containerID, .restartCount, .ready)))]'
+    kubectl exec -n shop database-0 -- /bin/busybox cat /data/written
+}
+is_unchanged() { diff $D/before <(state 2> $D/errors) || { cat $D/errors; false; }; }
+# A new pod on every node shows that the controllers, the scheduler and the kubelets have taken up their work again.
+everything_works() {
+    kubectl -n default rollout restart daemonset witness && kubectl -n default rollout status daemonset witness --timeout 3m
+}
+step() {
+    local program=$1; shift
+    for name; do
+        must at $name upgrade apply $program --timeout 3m
+        writes_go_on
+        must until_true everything_works
+        must kubectl create service clusterip "step-$((++steps))" --tcp 80
+        must until_true is_unchanged
+        echo "$name runs $($program --version), and nothing has changed"
+    done
+}
+
+must $former up $F --nodes 4 --control-planes 3
+M=$former import_image node-1 sleeper:1 0
+must until_true kubectl apply -f $here/objects.yaml -f $here/custom-object.yaml
+must kubectl apply -f - <<< '---
+{apiVersion: apps/v1, kind: DaemonSet, metadata: {name: witness}, spec: {selector: {matchLabels: {app: witness}},
+  updateStrategy: {rollingUpdate: {maxUnavailable: 4}},
+  template: {metadata: {labels: {app: witness}}, spec: {containers: [{name: c, image: "sleeper:1"}]}}}}'
+must kubectl -n shop rollout status deployments,statefulsets,daemonsets --timeout 5m
+must kubectl -n shop wait pods --all --for condition=Ready --timeout 5m
+must kubectl -n shop exec database-0 -- /bin/busybox sh -c 'echo kept > /data/written'
+state > $D/before || exit
+echo "The cluster has $(grep -c '^{' $D/before) objects under observation, and $(grep -c '^\[' $D/before) pods."
+
+SERVER=https://172.30.0.2:6443 steps=0
+begin_load
+step $M node-{1..4}
+step $former node-{4..1}
+end_load > $D/verdict
+echo "Of $(wc -l < $D/load.acknowledged) writes: $(cat $D/verdict)"
+must grep -x 'lost 0, stale 0, unwatched 0, watched twice 0' $D/verdict
+must test -z "$(kubectl get services -A -o json | jq -r '.items[].spec.clusterIP' | grep -v None | sort | uniq -d)"
+echo "The upgrade and the way back passed."
