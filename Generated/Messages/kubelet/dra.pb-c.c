@@ -7,379 +7,379 @@
 #endif
 
 #include "kubelet/dra.pb-c.h"
-void   k8s__io__kubelet__pkg__apis__dra__v1beta1__claim__init
-                     (K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__Claim         *message)
+void   k8s__io__kubelet__pkg__apis__dra__v1__claim__init
+                     (K8s__Io__Kubelet__Pkg__Apis__Dra__V1__Claim         *message)
 {
-  static const K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__Claim init_value = K8S__IO__KUBELET__PKG__APIS__DRA__V1BETA1__CLAIM__INIT;
+  static const K8s__Io__Kubelet__Pkg__Apis__Dra__V1__Claim init_value = K8S__IO__KUBELET__PKG__APIS__DRA__V1__CLAIM__INIT;
   *message = init_value;
 }
-size_t k8s__io__kubelet__pkg__apis__dra__v1beta1__claim__get_packed_size
-                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__Claim *message)
+size_t k8s__io__kubelet__pkg__apis__dra__v1__claim__get_packed_size
+                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1__Claim *message)
 {
-  assert(message->base.descriptor == &k8s__io__kubelet__pkg__apis__dra__v1beta1__claim__descriptor);
+  assert(message->base.descriptor == &k8s__io__kubelet__pkg__apis__dra__v1__claim__descriptor);
   return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
 }
-size_t k8s__io__kubelet__pkg__apis__dra__v1beta1__claim__pack
-                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__Claim *message,
+size_t k8s__io__kubelet__pkg__apis__dra__v1__claim__pack
+                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1__Claim *message,
                       uint8_t       *out)
 {
-  assert(message->base.descriptor == &k8s__io__kubelet__pkg__apis__dra__v1beta1__claim__descriptor);
+  assert(message->base.descriptor == &k8s__io__kubelet__pkg__apis__dra__v1__claim__descriptor);
   return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
 }
-size_t k8s__io__kubelet__pkg__apis__dra__v1beta1__claim__pack_to_buffer
-                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__Claim *message,
+size_t k8s__io__kubelet__pkg__apis__dra__v1__claim__pack_to_buffer
+                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1__Claim *message,
                       ProtobufCBuffer *buffer)
 {
-  assert(message->base.descriptor == &k8s__io__kubelet__pkg__apis__dra__v1beta1__claim__descriptor);
+  assert(message->base.descriptor == &k8s__io__kubelet__pkg__apis__dra__v1__claim__descriptor);
   return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
 }
-K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__Claim *
-       k8s__io__kubelet__pkg__apis__dra__v1beta1__claim__unpack
+K8s__Io__Kubelet__Pkg__Apis__Dra__V1__Claim *
+       k8s__io__kubelet__pkg__apis__dra__v1__claim__unpack
                      (ProtobufCAllocator  *allocator,
                       size_t               len,
                       const uint8_t       *data)
 {
-  return (K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__Claim *)
-     protobuf_c_message_unpack (&k8s__io__kubelet__pkg__apis__dra__v1beta1__claim__descriptor,
+  return (K8s__Io__Kubelet__Pkg__Apis__Dra__V1__Claim *)
+     protobuf_c_message_unpack (&k8s__io__kubelet__pkg__apis__dra__v1__claim__descriptor,
                                 allocator, len, data);
 }
-void   k8s__io__kubelet__pkg__apis__dra__v1beta1__claim__free_unpacked
-                     (K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__Claim *message,
+void   k8s__io__kubelet__pkg__apis__dra__v1__claim__free_unpacked
+                     (K8s__Io__Kubelet__Pkg__Apis__Dra__V1__Claim *message,
                       ProtobufCAllocator *allocator)
 {
   if(!message)
     return;
-  assert(message->base.descriptor == &k8s__io__kubelet__pkg__apis__dra__v1beta1__claim__descriptor);
+  assert(message->base.descriptor == &k8s__io__kubelet__pkg__apis__dra__v1__claim__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
-void   k8s__io__kubelet__pkg__apis__dra__v1beta1__device__init
-                     (K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__Device         *message)
+void   k8s__io__kubelet__pkg__apis__dra__v1__device__init
+                     (K8s__Io__Kubelet__Pkg__Apis__Dra__V1__Device         *message)
 {
-  static const K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__Device init_value = K8S__IO__KUBELET__PKG__APIS__DRA__V1BETA1__DEVICE__INIT;
+  static const K8s__Io__Kubelet__Pkg__Apis__Dra__V1__Device init_value = K8S__IO__KUBELET__PKG__APIS__DRA__V1__DEVICE__INIT;
   *message = init_value;
 }
-size_t k8s__io__kubelet__pkg__apis__dra__v1beta1__device__get_packed_size
-                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__Device *message)
+size_t k8s__io__kubelet__pkg__apis__dra__v1__device__get_packed_size
+                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1__Device *message)
 {
-  assert(message->base.descriptor == &k8s__io__kubelet__pkg__apis__dra__v1beta1__device__descriptor);
+  assert(message->base.descriptor == &k8s__io__kubelet__pkg__apis__dra__v1__device__descriptor);
   return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
 }
-size_t k8s__io__kubelet__pkg__apis__dra__v1beta1__device__pack
-                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__Device *message,
+size_t k8s__io__kubelet__pkg__apis__dra__v1__device__pack
+                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1__Device *message,
                       uint8_t       *out)
 {
-  assert(message->base.descriptor == &k8s__io__kubelet__pkg__apis__dra__v1beta1__device__descriptor);
+  assert(message->base.descriptor == &k8s__io__kubelet__pkg__apis__dra__v1__device__descriptor);
   return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
 }
-size_t k8s__io__kubelet__pkg__apis__dra__v1beta1__device__pack_to_buffer
-                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__Device *message,
+size_t k8s__io__kubelet__pkg__apis__dra__v1__device__pack_to_buffer
+                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1__Device *message,
                       ProtobufCBuffer *buffer)
 {
-  assert(message->base.descriptor == &k8s__io__kubelet__pkg__apis__dra__v1beta1__device__descriptor);
+  assert(message->base.descriptor == &k8s__io__kubelet__pkg__apis__dra__v1__device__descriptor);
   return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
 }
-K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__Device *
-       k8s__io__kubelet__pkg__apis__dra__v1beta1__device__unpack
+K8s__Io__Kubelet__Pkg__Apis__Dra__V1__Device *
+       k8s__io__kubelet__pkg__apis__dra__v1__device__unpack
                      (ProtobufCAllocator  *allocator,
                       size_t               len,
                       const uint8_t       *data)
 {
-  return (K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__Device *)
-     protobuf_c_message_unpack (&k8s__io__kubelet__pkg__apis__dra__v1beta1__device__descriptor,
+  return (K8s__Io__Kubelet__Pkg__Apis__Dra__V1__Device *)
+     protobuf_c_message_unpack (&k8s__io__kubelet__pkg__apis__dra__v1__device__descriptor,
                                 allocator, len, data);
 }
-void   k8s__io__kubelet__pkg__apis__dra__v1beta1__device__free_unpacked
-                     (K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__Device *message,
+void   k8s__io__kubelet__pkg__apis__dra__v1__device__free_unpacked
+                     (K8s__Io__Kubelet__Pkg__Apis__Dra__V1__Device *message,
                       ProtobufCAllocator *allocator)
 {
   if(!message)
     return;
-  assert(message->base.descriptor == &k8s__io__kubelet__pkg__apis__dra__v1beta1__device__descriptor);
+  assert(message->base.descriptor == &k8s__io__kubelet__pkg__apis__dra__v1__device__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
-void   k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resources_request__init
-                     (K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourcesRequest         *message)
+void   k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resources_request__init
+                     (K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourcesRequest         *message)
 {
-  static const K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourcesRequest init_value = K8S__IO__KUBELET__PKG__APIS__DRA__V1BETA1__NODE_PREPARE_RESOURCES_REQUEST__INIT;
+  static const K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourcesRequest init_value = K8S__IO__KUBELET__PKG__APIS__DRA__V1__NODE_PREPARE_RESOURCES_REQUEST__INIT;
   *message = init_value;
 }
-size_t k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resources_request__get_packed_size
-                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourcesRequest *message)
+size_t k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resources_request__get_packed_size
+                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourcesRequest *message)
 {
-  assert(message->base.descriptor == &k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resources_request__descriptor);
+  assert(message->base.descriptor == &k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resources_request__descriptor);
   return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
 }
-size_t k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resources_request__pack
-                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourcesRequest *message,
+size_t k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resources_request__pack
+                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourcesRequest *message,
                       uint8_t       *out)
 {
-  assert(message->base.descriptor == &k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resources_request__descriptor);
+  assert(message->base.descriptor == &k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resources_request__descriptor);
   return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
 }
-size_t k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resources_request__pack_to_buffer
-                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourcesRequest *message,
+size_t k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resources_request__pack_to_buffer
+                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourcesRequest *message,
                       ProtobufCBuffer *buffer)
 {
-  assert(message->base.descriptor == &k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resources_request__descriptor);
+  assert(message->base.descriptor == &k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resources_request__descriptor);
   return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
 }
-K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourcesRequest *
-       k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resources_request__unpack
+K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourcesRequest *
+       k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resources_request__unpack
                      (ProtobufCAllocator  *allocator,
                       size_t               len,
                       const uint8_t       *data)
 {
-  return (K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourcesRequest *)
-     protobuf_c_message_unpack (&k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resources_request__descriptor,
+  return (K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourcesRequest *)
+     protobuf_c_message_unpack (&k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resources_request__descriptor,
                                 allocator, len, data);
 }
-void   k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resources_request__free_unpacked
-                     (K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourcesRequest *message,
+void   k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resources_request__free_unpacked
+                     (K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourcesRequest *message,
                       ProtobufCAllocator *allocator)
 {
   if(!message)
     return;
-  assert(message->base.descriptor == &k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resources_request__descriptor);
+  assert(message->base.descriptor == &k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resources_request__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
-void   k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resource_response__init
-                     (K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourceResponse         *message)
+void   k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resource_response__init
+                     (K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourceResponse         *message)
 {
-  static const K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourceResponse init_value = K8S__IO__KUBELET__PKG__APIS__DRA__V1BETA1__NODE_PREPARE_RESOURCE_RESPONSE__INIT;
+  static const K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourceResponse init_value = K8S__IO__KUBELET__PKG__APIS__DRA__V1__NODE_PREPARE_RESOURCE_RESPONSE__INIT;
   *message = init_value;
 }
-size_t k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resource_response__get_packed_size
-                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourceResponse *message)
+size_t k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resource_response__get_packed_size
+                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourceResponse *message)
 {
-  assert(message->base.descriptor == &k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resource_response__descriptor);
+  assert(message->base.descriptor == &k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resource_response__descriptor);
   return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
 }
-size_t k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resource_response__pack
-                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourceResponse *message,
+size_t k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resource_response__pack
+                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourceResponse *message,
                       uint8_t       *out)
 {
-  assert(message->base.descriptor == &k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resource_response__descriptor);
+  assert(message->base.descriptor == &k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resource_response__descriptor);
   return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
 }
-size_t k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resource_response__pack_to_buffer
-                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourceResponse *message,
+size_t k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resource_response__pack_to_buffer
+                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourceResponse *message,
                       ProtobufCBuffer *buffer)
 {
-  assert(message->base.descriptor == &k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resource_response__descriptor);
+  assert(message->base.descriptor == &k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resource_response__descriptor);
   return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
 }
-K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourceResponse *
-       k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resource_response__unpack
+K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourceResponse *
+       k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resource_response__unpack
                      (ProtobufCAllocator  *allocator,
                       size_t               len,
                       const uint8_t       *data)
 {
-  return (K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourceResponse *)
-     protobuf_c_message_unpack (&k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resource_response__descriptor,
+  return (K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourceResponse *)
+     protobuf_c_message_unpack (&k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resource_response__descriptor,
                                 allocator, len, data);
 }
-void   k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resource_response__free_unpacked
-                     (K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourceResponse *message,
+void   k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resource_response__free_unpacked
+                     (K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourceResponse *message,
                       ProtobufCAllocator *allocator)
 {
   if(!message)
     return;
-  assert(message->base.descriptor == &k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resource_response__descriptor);
+  assert(message->base.descriptor == &k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resource_response__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
-void   k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resources_response__claims_entry__init
-                     (K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourcesResponse__ClaimsEntry         *message)
+void   k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resources_response__claims_entry__init
+                     (K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourcesResponse__ClaimsEntry         *message)
 {
-  static const K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourcesResponse__ClaimsEntry init_value = K8S__IO__KUBELET__PKG__APIS__DRA__V1BETA1__NODE_PREPARE_RESOURCES_RESPONSE__CLAIMS_ENTRY__INIT;
+  static const K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourcesResponse__ClaimsEntry init_value = K8S__IO__KUBELET__PKG__APIS__DRA__V1__NODE_PREPARE_RESOURCES_RESPONSE__CLAIMS_ENTRY__INIT;
   *message = init_value;
 }
-void   k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resources_response__init
-                     (K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourcesResponse         *message)
+void   k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resources_response__init
+                     (K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourcesResponse         *message)
 {
-  static const K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourcesResponse init_value = K8S__IO__KUBELET__PKG__APIS__DRA__V1BETA1__NODE_PREPARE_RESOURCES_RESPONSE__INIT;
+  static const K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourcesResponse init_value = K8S__IO__KUBELET__PKG__APIS__DRA__V1__NODE_PREPARE_RESOURCES_RESPONSE__INIT;
   *message = init_value;
 }
-size_t k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resources_response__get_packed_size
-                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourcesResponse *message)
+size_t k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resources_response__get_packed_size
+                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourcesResponse *message)
 {
-  assert(message->base.descriptor == &k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resources_response__descriptor);
+  assert(message->base.descriptor == &k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resources_response__descriptor);
   return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
 }
-size_t k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resources_response__pack
-                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourcesResponse *message,
+size_t k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resources_response__pack
+                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourcesResponse *message,
                       uint8_t       *out)
 {
-  assert(message->base.descriptor == &k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resources_response__descriptor);
+  assert(message->base.descriptor == &k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resources_response__descriptor);
   return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
 }
-size_t k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resources_response__pack_to_buffer
-                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourcesResponse *message,
+size_t k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resources_response__pack_to_buffer
+                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourcesResponse *message,
                       ProtobufCBuffer *buffer)
 {
-  assert(message->base.descriptor == &k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resources_response__descriptor);
+  assert(message->base.descriptor == &k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resources_response__descriptor);
   return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
 }
-K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourcesResponse *
-       k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resources_response__unpack
+K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourcesResponse *
+       k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resources_response__unpack
                      (ProtobufCAllocator  *allocator,
                       size_t               len,
                       const uint8_t       *data)
 {
-  return (K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourcesResponse *)
-     protobuf_c_message_unpack (&k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resources_response__descriptor,
+  return (K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourcesResponse *)
+     protobuf_c_message_unpack (&k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resources_response__descriptor,
                                 allocator, len, data);
 }
-void   k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resources_response__free_unpacked
-                     (K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourcesResponse *message,
+void   k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resources_response__free_unpacked
+                     (K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourcesResponse *message,
                       ProtobufCAllocator *allocator)
 {
   if(!message)
     return;
-  assert(message->base.descriptor == &k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resources_response__descriptor);
+  assert(message->base.descriptor == &k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resources_response__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
-void   k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resources_request__init
-                     (K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourcesRequest         *message)
+void   k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resources_request__init
+                     (K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourcesRequest         *message)
 {
-  static const K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourcesRequest init_value = K8S__IO__KUBELET__PKG__APIS__DRA__V1BETA1__NODE_UNPREPARE_RESOURCES_REQUEST__INIT;
+  static const K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourcesRequest init_value = K8S__IO__KUBELET__PKG__APIS__DRA__V1__NODE_UNPREPARE_RESOURCES_REQUEST__INIT;
   *message = init_value;
 }
-size_t k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resources_request__get_packed_size
-                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourcesRequest *message)
+size_t k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resources_request__get_packed_size
+                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourcesRequest *message)
 {
-  assert(message->base.descriptor == &k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resources_request__descriptor);
+  assert(message->base.descriptor == &k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resources_request__descriptor);
   return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
 }
-size_t k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resources_request__pack
-                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourcesRequest *message,
+size_t k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resources_request__pack
+                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourcesRequest *message,
                       uint8_t       *out)
 {
-  assert(message->base.descriptor == &k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resources_request__descriptor);
+  assert(message->base.descriptor == &k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resources_request__descriptor);
   return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
 }
-size_t k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resources_request__pack_to_buffer
-                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourcesRequest *message,
+size_t k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resources_request__pack_to_buffer
+                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourcesRequest *message,
                       ProtobufCBuffer *buffer)
 {
-  assert(message->base.descriptor == &k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resources_request__descriptor);
+  assert(message->base.descriptor == &k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resources_request__descriptor);
   return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
 }
-K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourcesRequest *
-       k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resources_request__unpack
+K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourcesRequest *
+       k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resources_request__unpack
                      (ProtobufCAllocator  *allocator,
                       size_t               len,
                       const uint8_t       *data)
 {
-  return (K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourcesRequest *)
-     protobuf_c_message_unpack (&k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resources_request__descriptor,
+  return (K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourcesRequest *)
+     protobuf_c_message_unpack (&k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resources_request__descriptor,
                                 allocator, len, data);
 }
-void   k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resources_request__free_unpacked
-                     (K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourcesRequest *message,
+void   k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resources_request__free_unpacked
+                     (K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourcesRequest *message,
                       ProtobufCAllocator *allocator)
 {
   if(!message)
     return;
-  assert(message->base.descriptor == &k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resources_request__descriptor);
+  assert(message->base.descriptor == &k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resources_request__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
-void   k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resource_response__init
-                     (K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourceResponse         *message)
+void   k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resource_response__init
+                     (K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourceResponse         *message)
 {
-  static const K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourceResponse init_value = K8S__IO__KUBELET__PKG__APIS__DRA__V1BETA1__NODE_UNPREPARE_RESOURCE_RESPONSE__INIT;
+  static const K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourceResponse init_value = K8S__IO__KUBELET__PKG__APIS__DRA__V1__NODE_UNPREPARE_RESOURCE_RESPONSE__INIT;
   *message = init_value;
 }
-size_t k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resource_response__get_packed_size
-                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourceResponse *message)
+size_t k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resource_response__get_packed_size
+                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourceResponse *message)
 {
-  assert(message->base.descriptor == &k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resource_response__descriptor);
+  assert(message->base.descriptor == &k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resource_response__descriptor);
   return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
 }
-size_t k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resource_response__pack
-                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourceResponse *message,
+size_t k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resource_response__pack
+                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourceResponse *message,
                       uint8_t       *out)
 {
-  assert(message->base.descriptor == &k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resource_response__descriptor);
+  assert(message->base.descriptor == &k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resource_response__descriptor);
   return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
 }
-size_t k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resource_response__pack_to_buffer
-                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourceResponse *message,
+size_t k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resource_response__pack_to_buffer
+                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourceResponse *message,
                       ProtobufCBuffer *buffer)
 {
-  assert(message->base.descriptor == &k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resource_response__descriptor);
+  assert(message->base.descriptor == &k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resource_response__descriptor);
   return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
 }
-K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourceResponse *
-       k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resource_response__unpack
+K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourceResponse *
+       k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resource_response__unpack
                      (ProtobufCAllocator  *allocator,
                       size_t               len,
                       const uint8_t       *data)
 {
-  return (K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourceResponse *)
-     protobuf_c_message_unpack (&k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resource_response__descriptor,
+  return (K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourceResponse *)
+     protobuf_c_message_unpack (&k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resource_response__descriptor,
                                 allocator, len, data);
 }
-void   k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resource_response__free_unpacked
-                     (K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourceResponse *message,
+void   k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resource_response__free_unpacked
+                     (K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourceResponse *message,
                       ProtobufCAllocator *allocator)
 {
   if(!message)
     return;
-  assert(message->base.descriptor == &k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resource_response__descriptor);
+  assert(message->base.descriptor == &k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resource_response__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
-void   k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resources_response__claims_entry__init
-                     (K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourcesResponse__ClaimsEntry         *message)
+void   k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resources_response__claims_entry__init
+                     (K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourcesResponse__ClaimsEntry         *message)
 {
-  static const K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourcesResponse__ClaimsEntry init_value = K8S__IO__KUBELET__PKG__APIS__DRA__V1BETA1__NODE_UNPREPARE_RESOURCES_RESPONSE__CLAIMS_ENTRY__INIT;
+  static const K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourcesResponse__ClaimsEntry init_value = K8S__IO__KUBELET__PKG__APIS__DRA__V1__NODE_UNPREPARE_RESOURCES_RESPONSE__CLAIMS_ENTRY__INIT;
   *message = init_value;
 }
-void   k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resources_response__init
-                     (K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourcesResponse         *message)
+void   k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resources_response__init
+                     (K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourcesResponse         *message)
 {
-  static const K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourcesResponse init_value = K8S__IO__KUBELET__PKG__APIS__DRA__V1BETA1__NODE_UNPREPARE_RESOURCES_RESPONSE__INIT;
+  static const K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourcesResponse init_value = K8S__IO__KUBELET__PKG__APIS__DRA__V1__NODE_UNPREPARE_RESOURCES_RESPONSE__INIT;
   *message = init_value;
 }
-size_t k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resources_response__get_packed_size
-                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourcesResponse *message)
+size_t k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resources_response__get_packed_size
+                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourcesResponse *message)
 {
-  assert(message->base.descriptor == &k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resources_response__descriptor);
+  assert(message->base.descriptor == &k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resources_response__descriptor);
   return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
 }
-size_t k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resources_response__pack
-                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourcesResponse *message,
+size_t k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resources_response__pack
+                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourcesResponse *message,
                       uint8_t       *out)
 {
-  assert(message->base.descriptor == &k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resources_response__descriptor);
+  assert(message->base.descriptor == &k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resources_response__descriptor);
   return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
 }
-size_t k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resources_response__pack_to_buffer
-                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourcesResponse *message,
+size_t k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resources_response__pack_to_buffer
+                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourcesResponse *message,
                       ProtobufCBuffer *buffer)
 {
-  assert(message->base.descriptor == &k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resources_response__descriptor);
+  assert(message->base.descriptor == &k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resources_response__descriptor);
   return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
 }
-K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourcesResponse *
-       k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resources_response__unpack
+K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourcesResponse *
+       k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resources_response__unpack
                      (ProtobufCAllocator  *allocator,
                       size_t               len,
                       const uint8_t       *data)
 {
-  return (K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourcesResponse *)
-     protobuf_c_message_unpack (&k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resources_response__descriptor,
+  return (K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourcesResponse *)
+     protobuf_c_message_unpack (&k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resources_response__descriptor,
                                 allocator, len, data);
 }
-void   k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resources_response__free_unpacked
-                     (K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourcesResponse *message,
+void   k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resources_response__free_unpacked
+                     (K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourcesResponse *message,
                       ProtobufCAllocator *allocator)
 {
   if(!message)
     return;
-  assert(message->base.descriptor == &k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resources_response__descriptor);
+  assert(message->base.descriptor == &k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resources_response__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
-static const ProtobufCFieldDescriptor k8s__io__kubelet__pkg__apis__dra__v1beta1__claim__field_descriptors[3] =
+static const ProtobufCFieldDescriptor k8s__io__kubelet__pkg__apis__dra__v1__claim__field_descriptors[3] =
 {
   {
     "namespace",
@@ -387,7 +387,7 @@ static const ProtobufCFieldDescriptor k8s__io__kubelet__pkg__apis__dra__v1beta1_
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_STRING,
     0,   /* quantifier_offset */
-    offsetof(K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__Claim, namespace_),
+    offsetof(K8s__Io__Kubelet__Pkg__Apis__Dra__V1__Claim, namespace_),
     NULL,
     NULL,
     0,             /* flags */
@@ -399,7 +399,7 @@ static const ProtobufCFieldDescriptor k8s__io__kubelet__pkg__apis__dra__v1beta1_
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_STRING,
     0,   /* quantifier_offset */
-    offsetof(K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__Claim, uid),
+    offsetof(K8s__Io__Kubelet__Pkg__Apis__Dra__V1__Claim, uid),
     NULL,
     NULL,
     0,             /* flags */
@@ -411,47 +411,47 @@ static const ProtobufCFieldDescriptor k8s__io__kubelet__pkg__apis__dra__v1beta1_
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_STRING,
     0,   /* quantifier_offset */
-    offsetof(K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__Claim, name),
+    offsetof(K8s__Io__Kubelet__Pkg__Apis__Dra__V1__Claim, name),
     NULL,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const unsigned k8s__io__kubelet__pkg__apis__dra__v1beta1__claim__field_indices_by_name[] = {
+static const unsigned k8s__io__kubelet__pkg__apis__dra__v1__claim__field_indices_by_name[] = {
   2,   /* field[2] = name */
   0,   /* field[0] = namespace */
   1,   /* field[1] = uid */
 };
-static const ProtobufCIntRange k8s__io__kubelet__pkg__apis__dra__v1beta1__claim__number_ranges[1 + 1] =
+static const ProtobufCIntRange k8s__io__kubelet__pkg__apis__dra__v1__claim__number_ranges[1 + 1] =
 {
   { 1, 0 },
   { 0, 3 }
 };
-const ProtobufCMessageDescriptor k8s__io__kubelet__pkg__apis__dra__v1beta1__claim__descriptor =
+const ProtobufCMessageDescriptor k8s__io__kubelet__pkg__apis__dra__v1__claim__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
-  "k8s.io.kubelet.pkg.apis.dra.v1beta1.Claim",
+  "k8s.io.kubelet.pkg.apis.dra.v1.Claim",
   "Claim",
-  "K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__Claim",
-  "k8s.io.kubelet.pkg.apis.dra.v1beta1",
-  sizeof(K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__Claim),
+  "K8s__Io__Kubelet__Pkg__Apis__Dra__V1__Claim",
+  "k8s.io.kubelet.pkg.apis.dra.v1",
+  sizeof(K8s__Io__Kubelet__Pkg__Apis__Dra__V1__Claim),
   3,
-  k8s__io__kubelet__pkg__apis__dra__v1beta1__claim__field_descriptors,
-  k8s__io__kubelet__pkg__apis__dra__v1beta1__claim__field_indices_by_name,
-  1,  k8s__io__kubelet__pkg__apis__dra__v1beta1__claim__number_ranges,
-  (ProtobufCMessageInit) k8s__io__kubelet__pkg__apis__dra__v1beta1__claim__init,
+  k8s__io__kubelet__pkg__apis__dra__v1__claim__field_descriptors,
+  k8s__io__kubelet__pkg__apis__dra__v1__claim__field_indices_by_name,
+  1,  k8s__io__kubelet__pkg__apis__dra__v1__claim__number_ranges,
+  (ProtobufCMessageInit) k8s__io__kubelet__pkg__apis__dra__v1__claim__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor k8s__io__kubelet__pkg__apis__dra__v1beta1__device__field_descriptors[4] =
+static const ProtobufCFieldDescriptor k8s__io__kubelet__pkg__apis__dra__v1__device__field_descriptors[5] =
 {
   {
     "request_names",
     1,
     PROTOBUF_C_LABEL_REPEATED,
     PROTOBUF_C_TYPE_STRING,
-    offsetof(K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__Device, n_request_names),
-    offsetof(K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__Device, request_names),
+    offsetof(K8s__Io__Kubelet__Pkg__Apis__Dra__V1__Device, n_request_names),
+    offsetof(K8s__Io__Kubelet__Pkg__Apis__Dra__V1__Device, request_names),
     NULL,
     NULL,
     0,             /* flags */
@@ -463,7 +463,7 @@ static const ProtobufCFieldDescriptor k8s__io__kubelet__pkg__apis__dra__v1beta1_
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_STRING,
     0,   /* quantifier_offset */
-    offsetof(K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__Device, pool_name),
+    offsetof(K8s__Io__Kubelet__Pkg__Apis__Dra__V1__Device, pool_name),
     NULL,
     NULL,
     0,             /* flags */
@@ -475,7 +475,7 @@ static const ProtobufCFieldDescriptor k8s__io__kubelet__pkg__apis__dra__v1beta1_
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_STRING,
     0,   /* quantifier_offset */
-    offsetof(K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__Device, device_name),
+    offsetof(K8s__Io__Kubelet__Pkg__Apis__Dra__V1__Device, device_name),
     NULL,
     NULL,
     0,             /* flags */
@@ -486,88 +486,101 @@ static const ProtobufCFieldDescriptor k8s__io__kubelet__pkg__apis__dra__v1beta1_
     4,
     PROTOBUF_C_LABEL_REPEATED,
     PROTOBUF_C_TYPE_STRING,
-    offsetof(K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__Device, n_cdi_device_ids),
-    offsetof(K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__Device, cdi_device_ids),
+    offsetof(K8s__Io__Kubelet__Pkg__Apis__Dra__V1__Device, n_cdi_device_ids),
+    offsetof(K8s__Io__Kubelet__Pkg__Apis__Dra__V1__Device, cdi_device_ids),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "share_id",
+    5,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(K8s__Io__Kubelet__Pkg__Apis__Dra__V1__Device, share_id),
     NULL,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const unsigned k8s__io__kubelet__pkg__apis__dra__v1beta1__device__field_indices_by_name[] = {
+static const unsigned k8s__io__kubelet__pkg__apis__dra__v1__device__field_indices_by_name[] = {
   3,   /* field[3] = cdi_device_ids */
   2,   /* field[2] = device_name */
   1,   /* field[1] = pool_name */
   0,   /* field[0] = request_names */
+  4,   /* field[4] = share_id */
 };
-static const ProtobufCIntRange k8s__io__kubelet__pkg__apis__dra__v1beta1__device__number_ranges[1 + 1] =
+static const ProtobufCIntRange k8s__io__kubelet__pkg__apis__dra__v1__device__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 4 }
+  { 0, 5 }
 };
-const ProtobufCMessageDescriptor k8s__io__kubelet__pkg__apis__dra__v1beta1__device__descriptor =
+const ProtobufCMessageDescriptor k8s__io__kubelet__pkg__apis__dra__v1__device__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
-  "k8s.io.kubelet.pkg.apis.dra.v1beta1.Device",
+  "k8s.io.kubelet.pkg.apis.dra.v1.Device",
   "Device",
-  "K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__Device",
-  "k8s.io.kubelet.pkg.apis.dra.v1beta1",
-  sizeof(K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__Device),
-  4,
-  k8s__io__kubelet__pkg__apis__dra__v1beta1__device__field_descriptors,
-  k8s__io__kubelet__pkg__apis__dra__v1beta1__device__field_indices_by_name,
-  1,  k8s__io__kubelet__pkg__apis__dra__v1beta1__device__number_ranges,
-  (ProtobufCMessageInit) k8s__io__kubelet__pkg__apis__dra__v1beta1__device__init,
+  "K8s__Io__Kubelet__Pkg__Apis__Dra__V1__Device",
+  "k8s.io.kubelet.pkg.apis.dra.v1",
+  sizeof(K8s__Io__Kubelet__Pkg__Apis__Dra__V1__Device),
+  5,
+  k8s__io__kubelet__pkg__apis__dra__v1__device__field_descriptors,
+  k8s__io__kubelet__pkg__apis__dra__v1__device__field_indices_by_name,
+  1,  k8s__io__kubelet__pkg__apis__dra__v1__device__number_ranges,
+  (ProtobufCMessageInit) k8s__io__kubelet__pkg__apis__dra__v1__device__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resources_request__field_descriptors[1] =
+static const ProtobufCFieldDescriptor k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resources_request__field_descriptors[1] =
 {
   {
     "claims",
     1,
     PROTOBUF_C_LABEL_REPEATED,
     PROTOBUF_C_TYPE_MESSAGE,
-    offsetof(K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourcesRequest, n_claims),
-    offsetof(K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourcesRequest, claims),
-    &k8s__io__kubelet__pkg__apis__dra__v1beta1__claim__descriptor,
+    offsetof(K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourcesRequest, n_claims),
+    offsetof(K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourcesRequest, claims),
+    &k8s__io__kubelet__pkg__apis__dra__v1__claim__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const unsigned k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resources_request__field_indices_by_name[] = {
+static const unsigned k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resources_request__field_indices_by_name[] = {
   0,   /* field[0] = claims */
 };
-static const ProtobufCIntRange k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resources_request__number_ranges[1 + 1] =
+static const ProtobufCIntRange k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resources_request__number_ranges[1 + 1] =
 {
   { 1, 0 },
   { 0, 1 }
 };
-const ProtobufCMessageDescriptor k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resources_request__descriptor =
+const ProtobufCMessageDescriptor k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resources_request__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
-  "k8s.io.kubelet.pkg.apis.dra.v1beta1.NodePrepareResourcesRequest",
+  "k8s.io.kubelet.pkg.apis.dra.v1.NodePrepareResourcesRequest",
   "NodePrepareResourcesRequest",
-  "K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourcesRequest",
-  "k8s.io.kubelet.pkg.apis.dra.v1beta1",
-  sizeof(K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourcesRequest),
+  "K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourcesRequest",
+  "k8s.io.kubelet.pkg.apis.dra.v1",
+  sizeof(K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourcesRequest),
   1,
-  k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resources_request__field_descriptors,
-  k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resources_request__field_indices_by_name,
-  1,  k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resources_request__number_ranges,
-  (ProtobufCMessageInit) k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resources_request__init,
+  k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resources_request__field_descriptors,
+  k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resources_request__field_indices_by_name,
+  1,  k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resources_request__number_ranges,
+  (ProtobufCMessageInit) k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resources_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resource_response__field_descriptors[2] =
+static const ProtobufCFieldDescriptor k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resource_response__field_descriptors[2] =
 {
   {
     "devices",
     1,
     PROTOBUF_C_LABEL_REPEATED,
     PROTOBUF_C_TYPE_MESSAGE,
-    offsetof(K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourceResponse, n_devices),
-    offsetof(K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourceResponse, devices),
-    &k8s__io__kubelet__pkg__apis__dra__v1beta1__device__descriptor,
+    offsetof(K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourceResponse, n_devices),
+    offsetof(K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourceResponse, devices),
+    &k8s__io__kubelet__pkg__apis__dra__v1__device__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
@@ -578,38 +591,38 @@ static const ProtobufCFieldDescriptor k8s__io__kubelet__pkg__apis__dra__v1beta1_
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_STRING,
     0,   /* quantifier_offset */
-    offsetof(K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourceResponse, error),
+    offsetof(K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourceResponse, error),
     NULL,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const unsigned k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resource_response__field_indices_by_name[] = {
+static const unsigned k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resource_response__field_indices_by_name[] = {
   0,   /* field[0] = devices */
   1,   /* field[1] = error */
 };
-static const ProtobufCIntRange k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resource_response__number_ranges[1 + 1] =
+static const ProtobufCIntRange k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resource_response__number_ranges[1 + 1] =
 {
   { 1, 0 },
   { 0, 2 }
 };
-const ProtobufCMessageDescriptor k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resource_response__descriptor =
+const ProtobufCMessageDescriptor k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resource_response__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
-  "k8s.io.kubelet.pkg.apis.dra.v1beta1.NodePrepareResourceResponse",
+  "k8s.io.kubelet.pkg.apis.dra.v1.NodePrepareResourceResponse",
   "NodePrepareResourceResponse",
-  "K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourceResponse",
-  "k8s.io.kubelet.pkg.apis.dra.v1beta1",
-  sizeof(K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourceResponse),
+  "K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourceResponse",
+  "k8s.io.kubelet.pkg.apis.dra.v1",
+  sizeof(K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourceResponse),
   2,
-  k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resource_response__field_descriptors,
-  k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resource_response__field_indices_by_name,
-  1,  k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resource_response__number_ranges,
-  (ProtobufCMessageInit) k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resource_response__init,
+  k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resource_response__field_descriptors,
+  k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resource_response__field_indices_by_name,
+  1,  k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resource_response__number_ranges,
+  (ProtobufCMessageInit) k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resource_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resources_response__claims_entry__field_descriptors[2] =
+static const ProtobufCFieldDescriptor k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resources_response__claims_entry__field_descriptors[2] =
 {
   {
     "key",
@@ -617,7 +630,7 @@ static const ProtobufCFieldDescriptor k8s__io__kubelet__pkg__apis__dra__v1beta1_
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_STRING,
     0,   /* quantifier_offset */
-    offsetof(K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourcesResponse__ClaimsEntry, key),
+    offsetof(K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourcesResponse__ClaimsEntry, key),
     NULL,
     NULL,
     0,             /* flags */
@@ -629,114 +642,114 @@ static const ProtobufCFieldDescriptor k8s__io__kubelet__pkg__apis__dra__v1beta1_
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_MESSAGE,
     0,   /* quantifier_offset */
-    offsetof(K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourcesResponse__ClaimsEntry, value),
-    &k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resource_response__descriptor,
+    offsetof(K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourcesResponse__ClaimsEntry, value),
+    &k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resource_response__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const unsigned k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resources_response__claims_entry__field_indices_by_name[] = {
+static const unsigned k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resources_response__claims_entry__field_indices_by_name[] = {
   0,   /* field[0] = key */
   1,   /* field[1] = value */
 };
-static const ProtobufCIntRange k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resources_response__claims_entry__number_ranges[1 + 1] =
+static const ProtobufCIntRange k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resources_response__claims_entry__number_ranges[1 + 1] =
 {
   { 1, 0 },
   { 0, 2 }
 };
-const ProtobufCMessageDescriptor k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resources_response__claims_entry__descriptor =
+const ProtobufCMessageDescriptor k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resources_response__claims_entry__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
-  "k8s.io.kubelet.pkg.apis.dra.v1beta1.NodePrepareResourcesResponse.ClaimsEntry",
+  "k8s.io.kubelet.pkg.apis.dra.v1.NodePrepareResourcesResponse.ClaimsEntry",
   "ClaimsEntry",
-  "K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourcesResponse__ClaimsEntry",
-  "k8s.io.kubelet.pkg.apis.dra.v1beta1",
-  sizeof(K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourcesResponse__ClaimsEntry),
+  "K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourcesResponse__ClaimsEntry",
+  "k8s.io.kubelet.pkg.apis.dra.v1",
+  sizeof(K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourcesResponse__ClaimsEntry),
   2,
-  k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resources_response__claims_entry__field_descriptors,
-  k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resources_response__claims_entry__field_indices_by_name,
-  1,  k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resources_response__claims_entry__number_ranges,
-  (ProtobufCMessageInit) k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resources_response__claims_entry__init,
+  k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resources_response__claims_entry__field_descriptors,
+  k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resources_response__claims_entry__field_indices_by_name,
+  1,  k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resources_response__claims_entry__number_ranges,
+  (ProtobufCMessageInit) k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resources_response__claims_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resources_response__field_descriptors[1] =
+static const ProtobufCFieldDescriptor k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resources_response__field_descriptors[1] =
 {
   {
     "claims",
     1,
     PROTOBUF_C_LABEL_REPEATED,
     PROTOBUF_C_TYPE_MESSAGE,
-    offsetof(K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourcesResponse, n_claims),
-    offsetof(K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourcesResponse, claims),
-    &k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resources_response__claims_entry__descriptor,
+    offsetof(K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourcesResponse, n_claims),
+    offsetof(K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourcesResponse, claims),
+    &k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resources_response__claims_entry__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const unsigned k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resources_response__field_indices_by_name[] = {
+static const unsigned k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resources_response__field_indices_by_name[] = {
   0,   /* field[0] = claims */
 };
-static const ProtobufCIntRange k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resources_response__number_ranges[1 + 1] =
+static const ProtobufCIntRange k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resources_response__number_ranges[1 + 1] =
 {
   { 1, 0 },
   { 0, 1 }
 };
-const ProtobufCMessageDescriptor k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resources_response__descriptor =
+const ProtobufCMessageDescriptor k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resources_response__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
-  "k8s.io.kubelet.pkg.apis.dra.v1beta1.NodePrepareResourcesResponse",
+  "k8s.io.kubelet.pkg.apis.dra.v1.NodePrepareResourcesResponse",
   "NodePrepareResourcesResponse",
-  "K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourcesResponse",
-  "k8s.io.kubelet.pkg.apis.dra.v1beta1",
-  sizeof(K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourcesResponse),
+  "K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourcesResponse",
+  "k8s.io.kubelet.pkg.apis.dra.v1",
+  sizeof(K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourcesResponse),
   1,
-  k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resources_response__field_descriptors,
-  k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resources_response__field_indices_by_name,
-  1,  k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resources_response__number_ranges,
-  (ProtobufCMessageInit) k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resources_response__init,
+  k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resources_response__field_descriptors,
+  k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resources_response__field_indices_by_name,
+  1,  k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resources_response__number_ranges,
+  (ProtobufCMessageInit) k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resources_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resources_request__field_descriptors[1] =
+static const ProtobufCFieldDescriptor k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resources_request__field_descriptors[1] =
 {
   {
     "claims",
     1,
     PROTOBUF_C_LABEL_REPEATED,
     PROTOBUF_C_TYPE_MESSAGE,
-    offsetof(K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourcesRequest, n_claims),
-    offsetof(K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourcesRequest, claims),
-    &k8s__io__kubelet__pkg__apis__dra__v1beta1__claim__descriptor,
+    offsetof(K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourcesRequest, n_claims),
+    offsetof(K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourcesRequest, claims),
+    &k8s__io__kubelet__pkg__apis__dra__v1__claim__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const unsigned k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resources_request__field_indices_by_name[] = {
+static const unsigned k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resources_request__field_indices_by_name[] = {
   0,   /* field[0] = claims */
 };
-static const ProtobufCIntRange k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resources_request__number_ranges[1 + 1] =
+static const ProtobufCIntRange k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resources_request__number_ranges[1 + 1] =
 {
   { 1, 0 },
   { 0, 1 }
 };
-const ProtobufCMessageDescriptor k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resources_request__descriptor =
+const ProtobufCMessageDescriptor k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resources_request__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
-  "k8s.io.kubelet.pkg.apis.dra.v1beta1.NodeUnprepareResourcesRequest",
+  "k8s.io.kubelet.pkg.apis.dra.v1.NodeUnprepareResourcesRequest",
   "NodeUnprepareResourcesRequest",
-  "K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourcesRequest",
-  "k8s.io.kubelet.pkg.apis.dra.v1beta1",
-  sizeof(K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourcesRequest),
+  "K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourcesRequest",
+  "k8s.io.kubelet.pkg.apis.dra.v1",
+  sizeof(K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourcesRequest),
   1,
-  k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resources_request__field_descriptors,
-  k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resources_request__field_indices_by_name,
-  1,  k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resources_request__number_ranges,
-  (ProtobufCMessageInit) k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resources_request__init,
+  k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resources_request__field_descriptors,
+  k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resources_request__field_indices_by_name,
+  1,  k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resources_request__number_ranges,
+  (ProtobufCMessageInit) k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resources_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resource_response__field_descriptors[1] =
+static const ProtobufCFieldDescriptor k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resource_response__field_descriptors[1] =
 {
   {
     "error",
@@ -744,37 +757,37 @@ static const ProtobufCFieldDescriptor k8s__io__kubelet__pkg__apis__dra__v1beta1_
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_STRING,
     0,   /* quantifier_offset */
-    offsetof(K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourceResponse, error),
+    offsetof(K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourceResponse, error),
     NULL,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const unsigned k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resource_response__field_indices_by_name[] = {
+static const unsigned k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resource_response__field_indices_by_name[] = {
   0,   /* field[0] = error */
 };
-static const ProtobufCIntRange k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resource_response__number_ranges[1 + 1] =
+static const ProtobufCIntRange k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resource_response__number_ranges[1 + 1] =
 {
   { 1, 0 },
   { 0, 1 }
 };
-const ProtobufCMessageDescriptor k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resource_response__descriptor =
+const ProtobufCMessageDescriptor k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resource_response__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
-  "k8s.io.kubelet.pkg.apis.dra.v1beta1.NodeUnprepareResourceResponse",
+  "k8s.io.kubelet.pkg.apis.dra.v1.NodeUnprepareResourceResponse",
   "NodeUnprepareResourceResponse",
-  "K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourceResponse",
-  "k8s.io.kubelet.pkg.apis.dra.v1beta1",
-  sizeof(K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourceResponse),
+  "K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourceResponse",
+  "k8s.io.kubelet.pkg.apis.dra.v1",
+  sizeof(K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourceResponse),
   1,
-  k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resource_response__field_descriptors,
-  k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resource_response__field_indices_by_name,
-  1,  k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resource_response__number_ranges,
-  (ProtobufCMessageInit) k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resource_response__init,
+  k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resource_response__field_descriptors,
+  k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resource_response__field_indices_by_name,
+  1,  k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resource_response__number_ranges,
+  (ProtobufCMessageInit) k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resource_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resources_response__claims_entry__field_descriptors[2] =
+static const ProtobufCFieldDescriptor k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resources_response__claims_entry__field_descriptors[2] =
 {
   {
     "key",
@@ -782,7 +795,7 @@ static const ProtobufCFieldDescriptor k8s__io__kubelet__pkg__apis__dra__v1beta1_
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_STRING,
     0,   /* quantifier_offset */
-    offsetof(K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourcesResponse__ClaimsEntry, key),
+    offsetof(K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourcesResponse__ClaimsEntry, key),
     NULL,
     NULL,
     0,             /* flags */
@@ -794,115 +807,115 @@ static const ProtobufCFieldDescriptor k8s__io__kubelet__pkg__apis__dra__v1beta1_
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_MESSAGE,
     0,   /* quantifier_offset */
-    offsetof(K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourcesResponse__ClaimsEntry, value),
-    &k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resource_response__descriptor,
+    offsetof(K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourcesResponse__ClaimsEntry, value),
+    &k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resource_response__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const unsigned k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resources_response__claims_entry__field_indices_by_name[] = {
+static const unsigned k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resources_response__claims_entry__field_indices_by_name[] = {
   0,   /* field[0] = key */
   1,   /* field[1] = value */
 };
-static const ProtobufCIntRange k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resources_response__claims_entry__number_ranges[1 + 1] =
+static const ProtobufCIntRange k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resources_response__claims_entry__number_ranges[1 + 1] =
 {
   { 1, 0 },
   { 0, 2 }
 };
-const ProtobufCMessageDescriptor k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resources_response__claims_entry__descriptor =
+const ProtobufCMessageDescriptor k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resources_response__claims_entry__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
-  "k8s.io.kubelet.pkg.apis.dra.v1beta1.NodeUnprepareResourcesResponse.ClaimsEntry",
+  "k8s.io.kubelet.pkg.apis.dra.v1.NodeUnprepareResourcesResponse.ClaimsEntry",
   "ClaimsEntry",
-  "K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourcesResponse__ClaimsEntry",
-  "k8s.io.kubelet.pkg.apis.dra.v1beta1",
-  sizeof(K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourcesResponse__ClaimsEntry),
+  "K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourcesResponse__ClaimsEntry",
+  "k8s.io.kubelet.pkg.apis.dra.v1",
+  sizeof(K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourcesResponse__ClaimsEntry),
   2,
-  k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resources_response__claims_entry__field_descriptors,
-  k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resources_response__claims_entry__field_indices_by_name,
-  1,  k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resources_response__claims_entry__number_ranges,
-  (ProtobufCMessageInit) k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resources_response__claims_entry__init,
+  k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resources_response__claims_entry__field_descriptors,
+  k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resources_response__claims_entry__field_indices_by_name,
+  1,  k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resources_response__claims_entry__number_ranges,
+  (ProtobufCMessageInit) k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resources_response__claims_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resources_response__field_descriptors[1] =
+static const ProtobufCFieldDescriptor k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resources_response__field_descriptors[1] =
 {
   {
     "claims",
     1,
     PROTOBUF_C_LABEL_REPEATED,
     PROTOBUF_C_TYPE_MESSAGE,
-    offsetof(K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourcesResponse, n_claims),
-    offsetof(K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourcesResponse, claims),
-    &k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resources_response__claims_entry__descriptor,
+    offsetof(K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourcesResponse, n_claims),
+    offsetof(K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourcesResponse, claims),
+    &k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resources_response__claims_entry__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const unsigned k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resources_response__field_indices_by_name[] = {
+static const unsigned k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resources_response__field_indices_by_name[] = {
   0,   /* field[0] = claims */
 };
-static const ProtobufCIntRange k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resources_response__number_ranges[1 + 1] =
+static const ProtobufCIntRange k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resources_response__number_ranges[1 + 1] =
 {
   { 1, 0 },
   { 0, 1 }
 };
-const ProtobufCMessageDescriptor k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resources_response__descriptor =
+const ProtobufCMessageDescriptor k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resources_response__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
-  "k8s.io.kubelet.pkg.apis.dra.v1beta1.NodeUnprepareResourcesResponse",
+  "k8s.io.kubelet.pkg.apis.dra.v1.NodeUnprepareResourcesResponse",
   "NodeUnprepareResourcesResponse",
-  "K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourcesResponse",
-  "k8s.io.kubelet.pkg.apis.dra.v1beta1",
-  sizeof(K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourcesResponse),
+  "K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourcesResponse",
+  "k8s.io.kubelet.pkg.apis.dra.v1",
+  sizeof(K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourcesResponse),
   1,
-  k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resources_response__field_descriptors,
-  k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resources_response__field_indices_by_name,
-  1,  k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resources_response__number_ranges,
-  (ProtobufCMessageInit) k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resources_response__init,
+  k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resources_response__field_descriptors,
+  k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resources_response__field_indices_by_name,
+  1,  k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resources_response__number_ranges,
+  (ProtobufCMessageInit) k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resources_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCMethodDescriptor k8s__io__kubelet__pkg__apis__dra__v1beta1__draplugin__method_descriptors[2] =
+static const ProtobufCMethodDescriptor k8s__io__kubelet__pkg__apis__dra__v1__draplugin__method_descriptors[2] =
 {
-  { "NodePrepareResources", &k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resources_request__descriptor, &k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resources_response__descriptor },
-  { "NodeUnprepareResources", &k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resources_request__descriptor, &k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resources_response__descriptor },
+  { "NodePrepareResources", &k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resources_request__descriptor, &k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resources_response__descriptor },
+  { "NodeUnprepareResources", &k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resources_request__descriptor, &k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resources_response__descriptor },
 };
-const unsigned k8s__io__kubelet__pkg__apis__dra__v1beta1__draplugin__method_indices_by_name[] = {
+const unsigned k8s__io__kubelet__pkg__apis__dra__v1__draplugin__method_indices_by_name[] = {
   0,        /* NodePrepareResources */
   1         /* NodeUnprepareResources */
 };
-const ProtobufCServiceDescriptor k8s__io__kubelet__pkg__apis__dra__v1beta1__draplugin__descriptor =
+const ProtobufCServiceDescriptor k8s__io__kubelet__pkg__apis__dra__v1__draplugin__descriptor =
 {
   PROTOBUF_C__SERVICE_DESCRIPTOR_MAGIC,
-  "k8s.io.kubelet.pkg.apis.dra.v1beta1.DRAPlugin",
+  "k8s.io.kubelet.pkg.apis.dra.v1.DRAPlugin",
   "DRAPlugin",
-  "K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__DRAPlugin",
-  "k8s.io.kubelet.pkg.apis.dra.v1beta1",
+  "K8s__Io__Kubelet__Pkg__Apis__Dra__V1__DRAPlugin",
+  "k8s.io.kubelet.pkg.apis.dra.v1",
   2,
-  k8s__io__kubelet__pkg__apis__dra__v1beta1__draplugin__method_descriptors,
-  k8s__io__kubelet__pkg__apis__dra__v1beta1__draplugin__method_indices_by_name
+  k8s__io__kubelet__pkg__apis__dra__v1__draplugin__method_descriptors,
+  k8s__io__kubelet__pkg__apis__dra__v1__draplugin__method_indices_by_name
 };
-void k8s__io__kubelet__pkg__apis__dra__v1beta1__draplugin__node_prepare_resources(ProtobufCService *service,
-                                                                                  const K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourcesRequest *input,
-                                                                                  K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourcesResponse_Closure closure,
-                                                                                  void *closure_data)
+void k8s__io__kubelet__pkg__apis__dra__v1__draplugin__node_prepare_resources(ProtobufCService *service,
+                                                                             const K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourcesRequest *input,
+                                                                             K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourcesResponse_Closure closure,
+                                                                             void *closure_data)
 {
-  assert(service->descriptor == &k8s__io__kubelet__pkg__apis__dra__v1beta1__draplugin__descriptor);
+  assert(service->descriptor == &k8s__io__kubelet__pkg__apis__dra__v1__draplugin__descriptor);
   service->invoke(service, 0, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
 }
-void k8s__io__kubelet__pkg__apis__dra__v1beta1__draplugin__node_unprepare_resources(ProtobufCService *service,
-                                                                                    const K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourcesRequest *input,
-                                                                                    K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourcesResponse_Closure closure,
-                                                                                    void *closure_data)
+void k8s__io__kubelet__pkg__apis__dra__v1__draplugin__node_unprepare_resources(ProtobufCService *service,
+                                                                               const K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourcesRequest *input,
+                                                                               K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourcesResponse_Closure closure,
+                                                                               void *closure_data)
 {
-  assert(service->descriptor == &k8s__io__kubelet__pkg__apis__dra__v1beta1__draplugin__descriptor);
+  assert(service->descriptor == &k8s__io__kubelet__pkg__apis__dra__v1__draplugin__descriptor);
   service->invoke(service, 1, (const ProtobufCMessage *) input, (ProtobufCClosure) closure, closure_data);
 }
-void k8s__io__kubelet__pkg__apis__dra__v1beta1__draplugin__init (K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__DRAPlugin_Service *service,
-                                                                 K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__DRAPlugin_ServiceDestroy destroy)
+void k8s__io__kubelet__pkg__apis__dra__v1__draplugin__init (K8s__Io__Kubelet__Pkg__Apis__Dra__V1__DRAPlugin_Service *service,
+                                                            K8s__Io__Kubelet__Pkg__Apis__Dra__V1__DRAPlugin_ServiceDestroy destroy)
 {
   protobuf_c_service_generated_init (&service->base,
-                                     &k8s__io__kubelet__pkg__apis__dra__v1beta1__draplugin__descriptor,
+                                     &k8s__io__kubelet__pkg__apis__dra__v1__draplugin__descriptor,
                                      (ProtobufCServiceDestroy) destroy);
 }

@@ -16,16 +16,16 @@ PROTOBUF_C__BEGIN_DECLS
 
 #include "martlet/options.pb-c.h"
 
-typedef struct K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__Claim K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__Claim;
-typedef struct K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__Device K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__Device;
-typedef struct K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourcesRequest K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourcesRequest;
-typedef struct K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourceResponse K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourceResponse;
-typedef struct K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourcesResponse K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourcesResponse;
-typedef struct K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourcesResponse__ClaimsEntry K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourcesResponse__ClaimsEntry;
-typedef struct K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourcesRequest K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourcesRequest;
-typedef struct K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourceResponse K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourceResponse;
-typedef struct K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourcesResponse K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourcesResponse;
-typedef struct K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourcesResponse__ClaimsEntry K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourcesResponse__ClaimsEntry;
+typedef struct K8s__Io__Kubelet__Pkg__Apis__Dra__V1__Claim K8s__Io__Kubelet__Pkg__Apis__Dra__V1__Claim;
+typedef struct K8s__Io__Kubelet__Pkg__Apis__Dra__V1__Device K8s__Io__Kubelet__Pkg__Apis__Dra__V1__Device;
+typedef struct K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourcesRequest K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourcesRequest;
+typedef struct K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourceResponse K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourceResponse;
+typedef struct K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourcesResponse K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourcesResponse;
+typedef struct K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourcesResponse__ClaimsEntry K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourcesResponse__ClaimsEntry;
+typedef struct K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourcesRequest K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourcesRequest;
+typedef struct K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourceResponse K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourceResponse;
+typedef struct K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourcesResponse K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourcesResponse;
+typedef struct K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourcesResponse__ClaimsEntry K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourcesResponse__ClaimsEntry;
 
 
 /* --- enums --- */
@@ -36,19 +36,19 @@ typedef struct K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResources
 /*
  * A ResourceClaim; the driver reads its allocation from the API server.
  */
-struct  K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__Claim
+struct  K8s__Io__Kubelet__Pkg__Apis__Dra__V1__Claim
 {
   ProtobufCMessage base;
   char *namespace_;
   char *uid;
   char *name;
 };
-#define K8S__IO__KUBELET__PKG__APIS__DRA__V1BETA1__CLAIM__INIT \
- { PROTOBUF_C_MESSAGE_INIT (&k8s__io__kubelet__pkg__apis__dra__v1beta1__claim__descriptor) \
+#define K8S__IO__KUBELET__PKG__APIS__DRA__V1__CLAIM__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__kubelet__pkg__apis__dra__v1__claim__descriptor) \
     , NULL, NULL, NULL }
 
 
-struct  K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__Device
+struct  K8s__Io__Kubelet__Pkg__Apis__Dra__V1__Device
 {
   ProtobufCMessage base;
   /*
@@ -63,343 +63,347 @@ struct  K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__Device
    */
   size_t n_cdi_device_ids;
   char **cdi_device_ids;
+  /*
+   * Tells apart the allocations of a device that several claims share.
+   */
+  char *share_id;
 };
-#define K8S__IO__KUBELET__PKG__APIS__DRA__V1BETA1__DEVICE__INIT \
- { PROTOBUF_C_MESSAGE_INIT (&k8s__io__kubelet__pkg__apis__dra__v1beta1__device__descriptor) \
-    , 0,NULL, NULL, NULL, 0,NULL }
+#define K8S__IO__KUBELET__PKG__APIS__DRA__V1__DEVICE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__kubelet__pkg__apis__dra__v1__device__descriptor) \
+    , 0,NULL, NULL, NULL, 0,NULL, NULL }
 
 
-struct  K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourcesRequest
+struct  K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourcesRequest
 {
   ProtobufCMessage base;
   size_t n_claims;
-  K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__Claim **claims;
+  K8s__Io__Kubelet__Pkg__Apis__Dra__V1__Claim **claims;
 };
-#define K8S__IO__KUBELET__PKG__APIS__DRA__V1BETA1__NODE_PREPARE_RESOURCES_REQUEST__INIT \
- { PROTOBUF_C_MESSAGE_INIT (&k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resources_request__descriptor) \
+#define K8S__IO__KUBELET__PKG__APIS__DRA__V1__NODE_PREPARE_RESOURCES_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resources_request__descriptor) \
     , 0,NULL }
 
 
-struct  K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourceResponse
+struct  K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourceResponse
 {
   ProtobufCMessage base;
   size_t n_devices;
-  K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__Device **devices;
+  K8s__Io__Kubelet__Pkg__Apis__Dra__V1__Device **devices;
   char *error;
 };
-#define K8S__IO__KUBELET__PKG__APIS__DRA__V1BETA1__NODE_PREPARE_RESOURCE_RESPONSE__INIT \
- { PROTOBUF_C_MESSAGE_INIT (&k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resource_response__descriptor) \
+#define K8S__IO__KUBELET__PKG__APIS__DRA__V1__NODE_PREPARE_RESOURCE_RESPONSE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resource_response__descriptor) \
     , 0,NULL, NULL }
 
 
-struct  K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourcesResponse__ClaimsEntry
+struct  K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourcesResponse__ClaimsEntry
 {
   ProtobufCMessage base;
   char *key;
-  K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourceResponse *value;
+  K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourceResponse *value;
 };
-#define K8S__IO__KUBELET__PKG__APIS__DRA__V1BETA1__NODE_PREPARE_RESOURCES_RESPONSE__CLAIMS_ENTRY__INIT \
- { PROTOBUF_C_MESSAGE_INIT (&k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resources_response__claims_entry__descriptor) \
+#define K8S__IO__KUBELET__PKG__APIS__DRA__V1__NODE_PREPARE_RESOURCES_RESPONSE__CLAIMS_ENTRY__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resources_response__claims_entry__descriptor) \
     , NULL, NULL }
 
 
-struct  K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourcesResponse
+struct  K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourcesResponse
 {
   ProtobufCMessage base;
   /*
    * By the UID of the claim.
    */
   size_t n_claims;
-  K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourcesResponse__ClaimsEntry **claims;
+  K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourcesResponse__ClaimsEntry **claims;
 };
-#define K8S__IO__KUBELET__PKG__APIS__DRA__V1BETA1__NODE_PREPARE_RESOURCES_RESPONSE__INIT \
- { PROTOBUF_C_MESSAGE_INIT (&k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resources_response__descriptor) \
+#define K8S__IO__KUBELET__PKG__APIS__DRA__V1__NODE_PREPARE_RESOURCES_RESPONSE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resources_response__descriptor) \
     , 0,NULL }
 
 
-struct  K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourcesRequest
+struct  K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourcesRequest
 {
   ProtobufCMessage base;
   size_t n_claims;
-  K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__Claim **claims;
+  K8s__Io__Kubelet__Pkg__Apis__Dra__V1__Claim **claims;
 };
-#define K8S__IO__KUBELET__PKG__APIS__DRA__V1BETA1__NODE_UNPREPARE_RESOURCES_REQUEST__INIT \
- { PROTOBUF_C_MESSAGE_INIT (&k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resources_request__descriptor) \
+#define K8S__IO__KUBELET__PKG__APIS__DRA__V1__NODE_UNPREPARE_RESOURCES_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resources_request__descriptor) \
     , 0,NULL }
 
 
-struct  K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourceResponse
+struct  K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourceResponse
 {
   ProtobufCMessage base;
   char *error;
 };
-#define K8S__IO__KUBELET__PKG__APIS__DRA__V1BETA1__NODE_UNPREPARE_RESOURCE_RESPONSE__INIT \
- { PROTOBUF_C_MESSAGE_INIT (&k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resource_response__descriptor) \
+#define K8S__IO__KUBELET__PKG__APIS__DRA__V1__NODE_UNPREPARE_RESOURCE_RESPONSE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resource_response__descriptor) \
     , NULL }
 
 
-struct  K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourcesResponse__ClaimsEntry
+struct  K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourcesResponse__ClaimsEntry
 {
   ProtobufCMessage base;
   char *key;
-  K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourceResponse *value;
+  K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourceResponse *value;
 };
-#define K8S__IO__KUBELET__PKG__APIS__DRA__V1BETA1__NODE_UNPREPARE_RESOURCES_RESPONSE__CLAIMS_ENTRY__INIT \
- { PROTOBUF_C_MESSAGE_INIT (&k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resources_response__claims_entry__descriptor) \
+#define K8S__IO__KUBELET__PKG__APIS__DRA__V1__NODE_UNPREPARE_RESOURCES_RESPONSE__CLAIMS_ENTRY__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resources_response__claims_entry__descriptor) \
     , NULL, NULL }
 
 
-struct  K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourcesResponse
+struct  K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourcesResponse
 {
   ProtobufCMessage base;
   /*
    * By the UID of the claim.
    */
   size_t n_claims;
-  K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourcesResponse__ClaimsEntry **claims;
+  K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourcesResponse__ClaimsEntry **claims;
 };
-#define K8S__IO__KUBELET__PKG__APIS__DRA__V1BETA1__NODE_UNPREPARE_RESOURCES_RESPONSE__INIT \
- { PROTOBUF_C_MESSAGE_INIT (&k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resources_response__descriptor) \
+#define K8S__IO__KUBELET__PKG__APIS__DRA__V1__NODE_UNPREPARE_RESOURCES_RESPONSE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resources_response__descriptor) \
     , 0,NULL }
 
 
-/* K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__Claim methods */
-void   k8s__io__kubelet__pkg__apis__dra__v1beta1__claim__init
-                     (K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__Claim         *message);
-size_t k8s__io__kubelet__pkg__apis__dra__v1beta1__claim__get_packed_size
-                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__Claim   *message);
-size_t k8s__io__kubelet__pkg__apis__dra__v1beta1__claim__pack
-                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__Claim   *message,
+/* K8s__Io__Kubelet__Pkg__Apis__Dra__V1__Claim methods */
+void   k8s__io__kubelet__pkg__apis__dra__v1__claim__init
+                     (K8s__Io__Kubelet__Pkg__Apis__Dra__V1__Claim         *message);
+size_t k8s__io__kubelet__pkg__apis__dra__v1__claim__get_packed_size
+                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1__Claim   *message);
+size_t k8s__io__kubelet__pkg__apis__dra__v1__claim__pack
+                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1__Claim   *message,
                       uint8_t             *out);
-size_t k8s__io__kubelet__pkg__apis__dra__v1beta1__claim__pack_to_buffer
-                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__Claim   *message,
+size_t k8s__io__kubelet__pkg__apis__dra__v1__claim__pack_to_buffer
+                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1__Claim   *message,
                       ProtobufCBuffer     *buffer);
-K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__Claim *
-       k8s__io__kubelet__pkg__apis__dra__v1beta1__claim__unpack
+K8s__Io__Kubelet__Pkg__Apis__Dra__V1__Claim *
+       k8s__io__kubelet__pkg__apis__dra__v1__claim__unpack
                      (ProtobufCAllocator  *allocator,
                       size_t               len,
                       const uint8_t       *data);
-void   k8s__io__kubelet__pkg__apis__dra__v1beta1__claim__free_unpacked
-                     (K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__Claim *message,
+void   k8s__io__kubelet__pkg__apis__dra__v1__claim__free_unpacked
+                     (K8s__Io__Kubelet__Pkg__Apis__Dra__V1__Claim *message,
                       ProtobufCAllocator *allocator);
-/* K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__Device methods */
-void   k8s__io__kubelet__pkg__apis__dra__v1beta1__device__init
-                     (K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__Device         *message);
-size_t k8s__io__kubelet__pkg__apis__dra__v1beta1__device__get_packed_size
-                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__Device   *message);
-size_t k8s__io__kubelet__pkg__apis__dra__v1beta1__device__pack
-                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__Device   *message,
+/* K8s__Io__Kubelet__Pkg__Apis__Dra__V1__Device methods */
+void   k8s__io__kubelet__pkg__apis__dra__v1__device__init
+                     (K8s__Io__Kubelet__Pkg__Apis__Dra__V1__Device         *message);
+size_t k8s__io__kubelet__pkg__apis__dra__v1__device__get_packed_size
+                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1__Device   *message);
+size_t k8s__io__kubelet__pkg__apis__dra__v1__device__pack
+                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1__Device   *message,
                       uint8_t             *out);
-size_t k8s__io__kubelet__pkg__apis__dra__v1beta1__device__pack_to_buffer
-                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__Device   *message,
+size_t k8s__io__kubelet__pkg__apis__dra__v1__device__pack_to_buffer
+                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1__Device   *message,
                       ProtobufCBuffer     *buffer);
-K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__Device *
-       k8s__io__kubelet__pkg__apis__dra__v1beta1__device__unpack
+K8s__Io__Kubelet__Pkg__Apis__Dra__V1__Device *
+       k8s__io__kubelet__pkg__apis__dra__v1__device__unpack
                      (ProtobufCAllocator  *allocator,
                       size_t               len,
                       const uint8_t       *data);
-void   k8s__io__kubelet__pkg__apis__dra__v1beta1__device__free_unpacked
-                     (K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__Device *message,
+void   k8s__io__kubelet__pkg__apis__dra__v1__device__free_unpacked
+                     (K8s__Io__Kubelet__Pkg__Apis__Dra__V1__Device *message,
                       ProtobufCAllocator *allocator);
-/* K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourcesRequest methods */
-void   k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resources_request__init
-                     (K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourcesRequest         *message);
-size_t k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resources_request__get_packed_size
-                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourcesRequest   *message);
-size_t k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resources_request__pack
-                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourcesRequest   *message,
+/* K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourcesRequest methods */
+void   k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resources_request__init
+                     (K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourcesRequest         *message);
+size_t k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resources_request__get_packed_size
+                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourcesRequest   *message);
+size_t k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resources_request__pack
+                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourcesRequest   *message,
                       uint8_t             *out);
-size_t k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resources_request__pack_to_buffer
-                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourcesRequest   *message,
+size_t k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resources_request__pack_to_buffer
+                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourcesRequest   *message,
                       ProtobufCBuffer     *buffer);
-K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourcesRequest *
-       k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resources_request__unpack
+K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourcesRequest *
+       k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resources_request__unpack
                      (ProtobufCAllocator  *allocator,
                       size_t               len,
                       const uint8_t       *data);
-void   k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resources_request__free_unpacked
-                     (K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourcesRequest *message,
+void   k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resources_request__free_unpacked
+                     (K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourcesRequest *message,
                       ProtobufCAllocator *allocator);
-/* K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourceResponse methods */
-void   k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resource_response__init
-                     (K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourceResponse         *message);
-size_t k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resource_response__get_packed_size
-                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourceResponse   *message);
-size_t k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resource_response__pack
-                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourceResponse   *message,
+/* K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourceResponse methods */
+void   k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resource_response__init
+                     (K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourceResponse         *message);
+size_t k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resource_response__get_packed_size
+                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourceResponse   *message);
+size_t k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resource_response__pack
+                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourceResponse   *message,
                       uint8_t             *out);
-size_t k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resource_response__pack_to_buffer
-                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourceResponse   *message,
+size_t k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resource_response__pack_to_buffer
+                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourceResponse   *message,
                       ProtobufCBuffer     *buffer);
-K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourceResponse *
-       k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resource_response__unpack
+K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourceResponse *
+       k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resource_response__unpack
                      (ProtobufCAllocator  *allocator,
                       size_t               len,
                       const uint8_t       *data);
-void   k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resource_response__free_unpacked
-                     (K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourceResponse *message,
+void   k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resource_response__free_unpacked
+                     (K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourceResponse *message,
                       ProtobufCAllocator *allocator);
-/* K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourcesResponse__ClaimsEntry methods */
-void   k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resources_response__claims_entry__init
-                     (K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourcesResponse__ClaimsEntry         *message);
-/* K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourcesResponse methods */
-void   k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resources_response__init
-                     (K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourcesResponse         *message);
-size_t k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resources_response__get_packed_size
-                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourcesResponse   *message);
-size_t k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resources_response__pack
-                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourcesResponse   *message,
+/* K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourcesResponse__ClaimsEntry methods */
+void   k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resources_response__claims_entry__init
+                     (K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourcesResponse__ClaimsEntry         *message);
+/* K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourcesResponse methods */
+void   k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resources_response__init
+                     (K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourcesResponse         *message);
+size_t k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resources_response__get_packed_size
+                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourcesResponse   *message);
+size_t k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resources_response__pack
+                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourcesResponse   *message,
                       uint8_t             *out);
-size_t k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resources_response__pack_to_buffer
-                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourcesResponse   *message,
+size_t k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resources_response__pack_to_buffer
+                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourcesResponse   *message,
                       ProtobufCBuffer     *buffer);
-K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourcesResponse *
-       k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resources_response__unpack
+K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourcesResponse *
+       k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resources_response__unpack
                      (ProtobufCAllocator  *allocator,
                       size_t               len,
                       const uint8_t       *data);
-void   k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resources_response__free_unpacked
-                     (K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourcesResponse *message,
+void   k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resources_response__free_unpacked
+                     (K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourcesResponse *message,
                       ProtobufCAllocator *allocator);
-/* K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourcesRequest methods */
-void   k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resources_request__init
-                     (K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourcesRequest         *message);
-size_t k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resources_request__get_packed_size
-                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourcesRequest   *message);
-size_t k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resources_request__pack
-                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourcesRequest   *message,
+/* K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourcesRequest methods */
+void   k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resources_request__init
+                     (K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourcesRequest         *message);
+size_t k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resources_request__get_packed_size
+                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourcesRequest   *message);
+size_t k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resources_request__pack
+                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourcesRequest   *message,
                       uint8_t             *out);
-size_t k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resources_request__pack_to_buffer
-                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourcesRequest   *message,
+size_t k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resources_request__pack_to_buffer
+                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourcesRequest   *message,
                       ProtobufCBuffer     *buffer);
-K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourcesRequest *
-       k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resources_request__unpack
+K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourcesRequest *
+       k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resources_request__unpack
                      (ProtobufCAllocator  *allocator,
                       size_t               len,
                       const uint8_t       *data);
-void   k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resources_request__free_unpacked
-                     (K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourcesRequest *message,
+void   k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resources_request__free_unpacked
+                     (K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourcesRequest *message,
                       ProtobufCAllocator *allocator);
-/* K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourceResponse methods */
-void   k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resource_response__init
-                     (K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourceResponse         *message);
-size_t k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resource_response__get_packed_size
-                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourceResponse   *message);
-size_t k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resource_response__pack
-                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourceResponse   *message,
+/* K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourceResponse methods */
+void   k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resource_response__init
+                     (K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourceResponse         *message);
+size_t k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resource_response__get_packed_size
+                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourceResponse   *message);
+size_t k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resource_response__pack
+                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourceResponse   *message,
                       uint8_t             *out);
-size_t k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resource_response__pack_to_buffer
-                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourceResponse   *message,
+size_t k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resource_response__pack_to_buffer
+                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourceResponse   *message,
                       ProtobufCBuffer     *buffer);
-K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourceResponse *
-       k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resource_response__unpack
+K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourceResponse *
+       k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resource_response__unpack
                      (ProtobufCAllocator  *allocator,
                       size_t               len,
                       const uint8_t       *data);
-void   k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resource_response__free_unpacked
-                     (K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourceResponse *message,
+void   k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resource_response__free_unpacked
+                     (K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourceResponse *message,
                       ProtobufCAllocator *allocator);
-/* K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourcesResponse__ClaimsEntry methods */
-void   k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resources_response__claims_entry__init
-                     (K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourcesResponse__ClaimsEntry         *message);
-/* K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourcesResponse methods */
-void   k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resources_response__init
-                     (K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourcesResponse         *message);
-size_t k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resources_response__get_packed_size
-                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourcesResponse   *message);
-size_t k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resources_response__pack
-                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourcesResponse   *message,
+/* K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourcesResponse__ClaimsEntry methods */
+void   k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resources_response__claims_entry__init
+                     (K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourcesResponse__ClaimsEntry         *message);
+/* K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourcesResponse methods */
+void   k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resources_response__init
+                     (K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourcesResponse         *message);
+size_t k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resources_response__get_packed_size
+                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourcesResponse   *message);
+size_t k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resources_response__pack
+                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourcesResponse   *message,
                       uint8_t             *out);
-size_t k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resources_response__pack_to_buffer
-                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourcesResponse   *message,
+size_t k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resources_response__pack_to_buffer
+                     (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourcesResponse   *message,
                       ProtobufCBuffer     *buffer);
-K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourcesResponse *
-       k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resources_response__unpack
+K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourcesResponse *
+       k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resources_response__unpack
                      (ProtobufCAllocator  *allocator,
                       size_t               len,
                       const uint8_t       *data);
-void   k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resources_response__free_unpacked
-                     (K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourcesResponse *message,
+void   k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resources_response__free_unpacked
+                     (K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourcesResponse *message,
                       ProtobufCAllocator *allocator);
 /* --- per-message closures --- */
 
-typedef void (*K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__Claim_Closure)
-                 (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__Claim *message,
+typedef void (*K8s__Io__Kubelet__Pkg__Apis__Dra__V1__Claim_Closure)
+                 (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1__Claim *message,
                   void *closure_data);
-typedef void (*K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__Device_Closure)
-                 (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__Device *message,
+typedef void (*K8s__Io__Kubelet__Pkg__Apis__Dra__V1__Device_Closure)
+                 (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1__Device *message,
                   void *closure_data);
-typedef void (*K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourcesRequest_Closure)
-                 (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourcesRequest *message,
+typedef void (*K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourcesRequest_Closure)
+                 (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourcesRequest *message,
                   void *closure_data);
-typedef void (*K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourceResponse_Closure)
-                 (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourceResponse *message,
+typedef void (*K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourceResponse_Closure)
+                 (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourceResponse *message,
                   void *closure_data);
-typedef void (*K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourcesResponse__ClaimsEntry_Closure)
-                 (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourcesResponse__ClaimsEntry *message,
+typedef void (*K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourcesResponse__ClaimsEntry_Closure)
+                 (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourcesResponse__ClaimsEntry *message,
                   void *closure_data);
-typedef void (*K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourcesResponse_Closure)
-                 (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourcesResponse *message,
+typedef void (*K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourcesResponse_Closure)
+                 (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourcesResponse *message,
                   void *closure_data);
-typedef void (*K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourcesRequest_Closure)
-                 (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourcesRequest *message,
+typedef void (*K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourcesRequest_Closure)
+                 (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourcesRequest *message,
                   void *closure_data);
-typedef void (*K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourceResponse_Closure)
-                 (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourceResponse *message,
+typedef void (*K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourceResponse_Closure)
+                 (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourceResponse *message,
                   void *closure_data);
-typedef void (*K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourcesResponse__ClaimsEntry_Closure)
-                 (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourcesResponse__ClaimsEntry *message,
+typedef void (*K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourcesResponse__ClaimsEntry_Closure)
+                 (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourcesResponse__ClaimsEntry *message,
                   void *closure_data);
-typedef void (*K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourcesResponse_Closure)
-                 (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourcesResponse *message,
+typedef void (*K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourcesResponse_Closure)
+                 (const K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourcesResponse *message,
                   void *closure_data);
 
 /* --- services --- */
 
-typedef struct K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__DRAPlugin_Service K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__DRAPlugin_Service;
-struct K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__DRAPlugin_Service
+typedef struct K8s__Io__Kubelet__Pkg__Apis__Dra__V1__DRAPlugin_Service K8s__Io__Kubelet__Pkg__Apis__Dra__V1__DRAPlugin_Service;
+struct K8s__Io__Kubelet__Pkg__Apis__Dra__V1__DRAPlugin_Service
 {
   ProtobufCService base;
-  void (*node_prepare_resources)(K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__DRAPlugin_Service *service,
-                                 const K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourcesRequest *input,
-                                 K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourcesResponse_Closure closure,
+  void (*node_prepare_resources)(K8s__Io__Kubelet__Pkg__Apis__Dra__V1__DRAPlugin_Service *service,
+                                 const K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourcesRequest *input,
+                                 K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourcesResponse_Closure closure,
                                  void *closure_data);
-  void (*node_unprepare_resources)(K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__DRAPlugin_Service *service,
-                                   const K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourcesRequest *input,
-                                   K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourcesResponse_Closure closure,
+  void (*node_unprepare_resources)(K8s__Io__Kubelet__Pkg__Apis__Dra__V1__DRAPlugin_Service *service,
+                                   const K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourcesRequest *input,
+                                   K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourcesResponse_Closure closure,
                                    void *closure_data);
 };
-typedef void (*K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__DRAPlugin_ServiceDestroy)(K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__DRAPlugin_Service *);
-void k8s__io__kubelet__pkg__apis__dra__v1beta1__draplugin__init (K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__DRAPlugin_Service *service,
-                                                                 K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__DRAPlugin_ServiceDestroy destroy);
-#define K8S__IO__KUBELET__PKG__APIS__DRA__V1BETA1__DRAPLUGIN__BASE_INIT \
-    { &k8s__io__kubelet__pkg__apis__dra__v1beta1__draplugin__descriptor, protobuf_c_service_invoke_internal, NULL }
-#define K8S__IO__KUBELET__PKG__APIS__DRA__V1BETA1__DRAPLUGIN__INIT(function_prefix__) \
-    { K8S__IO__KUBELET__PKG__APIS__DRA__V1BETA1__DRAPLUGIN__BASE_INIT,\
+typedef void (*K8s__Io__Kubelet__Pkg__Apis__Dra__V1__DRAPlugin_ServiceDestroy)(K8s__Io__Kubelet__Pkg__Apis__Dra__V1__DRAPlugin_Service *);
+void k8s__io__kubelet__pkg__apis__dra__v1__draplugin__init (K8s__Io__Kubelet__Pkg__Apis__Dra__V1__DRAPlugin_Service *service,
+                                                            K8s__Io__Kubelet__Pkg__Apis__Dra__V1__DRAPlugin_ServiceDestroy destroy);
+#define K8S__IO__KUBELET__PKG__APIS__DRA__V1__DRAPLUGIN__BASE_INIT \
+    { &k8s__io__kubelet__pkg__apis__dra__v1__draplugin__descriptor, protobuf_c_service_invoke_internal, NULL }
+#define K8S__IO__KUBELET__PKG__APIS__DRA__V1__DRAPLUGIN__INIT(function_prefix__) \
+    { K8S__IO__KUBELET__PKG__APIS__DRA__V1__DRAPLUGIN__BASE_INIT,\
       function_prefix__ ## node_prepare_resources,\
       function_prefix__ ## node_unprepare_resources  }
-void k8s__io__kubelet__pkg__apis__dra__v1beta1__draplugin__node_prepare_resources(ProtobufCService *service,
-                                                                                  const K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourcesRequest *input,
-                                                                                  K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodePrepareResourcesResponse_Closure closure,
-                                                                                  void *closure_data);
-void k8s__io__kubelet__pkg__apis__dra__v1beta1__draplugin__node_unprepare_resources(ProtobufCService *service,
-                                                                                    const K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourcesRequest *input,
-                                                                                    K8s__Io__Kubelet__Pkg__Apis__Dra__V1beta1__NodeUnprepareResourcesResponse_Closure closure,
-                                                                                    void *closure_data);
+void k8s__io__kubelet__pkg__apis__dra__v1__draplugin__node_prepare_resources(ProtobufCService *service,
+                                                                             const K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourcesRequest *input,
+                                                                             K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodePrepareResourcesResponse_Closure closure,
+                                                                             void *closure_data);
+void k8s__io__kubelet__pkg__apis__dra__v1__draplugin__node_unprepare_resources(ProtobufCService *service,
+                                                                               const K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourcesRequest *input,
+                                                                               K8s__Io__Kubelet__Pkg__Apis__Dra__V1__NodeUnprepareResourcesResponse_Closure closure,
+                                                                               void *closure_data);
 
 /* --- descriptors --- */
 
-extern const ProtobufCMessageDescriptor k8s__io__kubelet__pkg__apis__dra__v1beta1__claim__descriptor;
-extern const ProtobufCMessageDescriptor k8s__io__kubelet__pkg__apis__dra__v1beta1__device__descriptor;
-extern const ProtobufCMessageDescriptor k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resources_request__descriptor;
-extern const ProtobufCMessageDescriptor k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resource_response__descriptor;
-extern const ProtobufCMessageDescriptor k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resources_response__descriptor;
-extern const ProtobufCMessageDescriptor k8s__io__kubelet__pkg__apis__dra__v1beta1__node_prepare_resources_response__claims_entry__descriptor;
-extern const ProtobufCMessageDescriptor k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resources_request__descriptor;
-extern const ProtobufCMessageDescriptor k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resource_response__descriptor;
-extern const ProtobufCMessageDescriptor k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resources_response__descriptor;
-extern const ProtobufCMessageDescriptor k8s__io__kubelet__pkg__apis__dra__v1beta1__node_unprepare_resources_response__claims_entry__descriptor;
-extern const ProtobufCServiceDescriptor k8s__io__kubelet__pkg__apis__dra__v1beta1__draplugin__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__kubelet__pkg__apis__dra__v1__claim__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__kubelet__pkg__apis__dra__v1__device__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resources_request__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resource_response__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resources_response__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__kubelet__pkg__apis__dra__v1__node_prepare_resources_response__claims_entry__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resources_request__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resource_response__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resources_response__descriptor;
+extern const ProtobufCMessageDescriptor k8s__io__kubelet__pkg__apis__dra__v1__node_unprepare_resources_response__claims_entry__descriptor;
+extern const ProtobufCServiceDescriptor k8s__io__kubelet__pkg__apis__dra__v1__draplugin__descriptor;
 
 PROTOBUF_C__END_DECLS
 

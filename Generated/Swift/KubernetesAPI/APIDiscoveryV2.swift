@@ -15,7 +15,7 @@ extension APIDiscoveryV2 {
 
     /// k8s.io.api.apidiscovery.v2.APIGroupDiscovery
     package struct APIGroupDiscovery: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 648) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 666) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -33,7 +33,7 @@ extension APIDiscoveryV2 {
     ///
     /// k8s.io.api.apidiscovery.v2.APIGroupDiscoveryList
     package struct APIGroupDiscoveryList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 649) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 667) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -50,7 +50,7 @@ extension APIDiscoveryV2 {
 
     /// k8s.io.api.apidiscovery.v2.APIResourceDiscovery
     package struct APIResourceDiscovery: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 650) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 668) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var resource: String {
@@ -89,7 +89,7 @@ extension APIDiscoveryV2 {
 
     /// k8s.io.api.apidiscovery.v2.APISubresourceDiscovery
     package struct APISubresourceDiscovery: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 651) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 669) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var subresource: String {
@@ -112,7 +112,7 @@ extension APIDiscoveryV2 {
 
     /// k8s.io.api.apidiscovery.v2.APIVersionDiscovery
     package struct APIVersionDiscovery: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 652) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 670) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var version: String {

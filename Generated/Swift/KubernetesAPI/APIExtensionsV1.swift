@@ -45,7 +45,7 @@ extension APIExtensionsV1 {
 
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.ConversionRequest
     package struct ConversionRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 653) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 671) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var uid: String {
@@ -64,7 +64,7 @@ extension APIExtensionsV1 {
 
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.ConversionResponse
     package struct ConversionResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 654) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 672) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var uid: String {
@@ -83,7 +83,7 @@ extension APIExtensionsV1 {
 
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.ConversionReview
     package struct ConversionReview: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 655) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 673) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var request: APIExtensionsV1.ConversionRequest? {
@@ -100,7 +100,7 @@ extension APIExtensionsV1 {
     ///
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.CustomResourceColumnDefinition
     package struct CustomResourceColumnDefinition: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 656) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 674) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The column's heading.
@@ -139,7 +139,7 @@ extension APIExtensionsV1 {
     ///
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.CustomResourceConversion
     package struct CustomResourceConversion: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 657) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 675) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// None, the default, changes apiVersion only; Webhook calls a server.
@@ -158,7 +158,7 @@ extension APIExtensionsV1 {
     ///
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinition
     package struct CustomResourceDefinition: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 658) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 676) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -182,7 +182,7 @@ extension APIExtensionsV1 {
     ///
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitionCondition
     package struct CustomResourceDefinitionCondition: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 659) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 677) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// What the condition is about. There is at most one condition of each type.
@@ -221,7 +221,7 @@ extension APIExtensionsV1 {
     ///
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitionList
     package struct CustomResourceDefinitionList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 660) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 678) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -240,7 +240,7 @@ extension APIExtensionsV1 {
     ///
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitionNames
     package struct CustomResourceDefinitionNames: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 661) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 679) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The plural name, in small letters, as in paths.
@@ -279,7 +279,7 @@ extension APIExtensionsV1 {
     ///
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitionSpec
     package struct CustomResourceDefinitionSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 662) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 680) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The kind's group. The definition's name is PLURAL.GROUP.
@@ -318,7 +318,7 @@ extension APIExtensionsV1 {
     ///
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitionStatus
     package struct CustomResourceDefinitionStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 663) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 681) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The latest observations of the object's state, one of each type.
@@ -347,7 +347,7 @@ extension APIExtensionsV1 {
     ///
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitionVersion
     package struct CustomResourceDefinitionVersion: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 664) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 682) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version's name, such as v1 or v1beta1.
@@ -401,7 +401,7 @@ extension APIExtensionsV1 {
     ///
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.CustomResourceSubresourceScale
     package struct CustomResourceSubresourceScale: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 665) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 683) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Where the number wanted is, under .spec.
@@ -425,7 +425,7 @@ extension APIExtensionsV1 {
     ///
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.CustomResourceSubresourceStatus
     package struct CustomResourceSubresourceStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 666) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 684) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }
@@ -434,7 +434,7 @@ extension APIExtensionsV1 {
     ///
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.CustomResourceSubresources
     package struct CustomResourceSubresources: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 667) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 685) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Parts the writing of status from that of the rest.
@@ -453,7 +453,7 @@ extension APIExtensionsV1 {
     ///
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.CustomResourceValidation
     package struct CustomResourceValidation: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 668) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 686) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The schema that objects must meet. Fields that it does not name are dropped.
@@ -467,7 +467,7 @@ extension APIExtensionsV1 {
     ///
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.ExternalDocumentation
     package struct ExternalDocumentation: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 669) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 687) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// What it is.
@@ -486,7 +486,7 @@ extension APIExtensionsV1 {
     ///
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.JSON
     package struct JSON: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 670) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 688) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var raw: [UInt8] {
@@ -499,7 +499,7 @@ extension APIExtensionsV1 {
     ///
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.JSONSchemaProps
     package struct JSONSchemaProps: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 671) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 689) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Not allowed.
@@ -728,7 +728,7 @@ extension APIExtensionsV1 {
     ///
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.JSONSchemaPropsOrArray
     package struct JSONSchemaPropsOrArray: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 672) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 690) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var schema: APIExtensionsV1.JSONSchemaProps? {
@@ -745,7 +745,7 @@ extension APIExtensionsV1 {
     ///
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.JSONSchemaPropsOrBool
     package struct JSONSchemaPropsOrBool: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 673) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 691) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var allows: Bool {
@@ -762,7 +762,7 @@ extension APIExtensionsV1 {
     ///
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.JSONSchemaPropsOrStringArray
     package struct JSONSchemaPropsOrStringArray: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 674) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 692) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var schema: APIExtensionsV1.JSONSchemaProps? {
@@ -779,7 +779,7 @@ extension APIExtensionsV1 {
     ///
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.SelectableField
     package struct SelectableField: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 675) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 693) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Where in the object the field is, such as .spec.color.
@@ -793,7 +793,7 @@ extension APIExtensionsV1 {
     ///
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.ServiceReference
     package struct ServiceReference: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 676) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 694) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The Service's namespace.
@@ -822,7 +822,7 @@ extension APIExtensionsV1 {
     ///
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.ValidationRule
     package struct ValidationRule: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 677) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 695) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The expression of CEL. self is the value, oldSelf the one before the change.
@@ -862,7 +862,7 @@ extension APIExtensionsV1 {
     ///
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.WebhookClientConfig
     package struct WebhookClientConfig: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 678) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 696) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The Service to call. Not along with url.
@@ -886,7 +886,7 @@ extension APIExtensionsV1 {
     ///
     /// k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.WebhookConversion
     package struct WebhookConversion: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 679) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 697) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// How to call it.

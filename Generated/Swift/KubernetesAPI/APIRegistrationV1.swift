@@ -16,7 +16,7 @@ extension APIRegistrationV1 {
     ///
     /// k8s.io.kube_aggregator.pkg.apis.apiregistration.v1.APIService
     package struct APIService: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 680) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 698) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -40,7 +40,7 @@ extension APIRegistrationV1 {
     ///
     /// k8s.io.kube_aggregator.pkg.apis.apiregistration.v1.APIServiceCondition
     package struct APIServiceCondition: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 681) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 699) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// What the condition is about. There is at most one condition of each type.
@@ -74,7 +74,7 @@ extension APIRegistrationV1 {
     ///
     /// k8s.io.kube_aggregator.pkg.apis.apiregistration.v1.APIServiceList
     package struct APIServiceList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 682) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 700) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -93,7 +93,7 @@ extension APIRegistrationV1 {
     ///
     /// k8s.io.kube_aggregator.pkg.apis.apiregistration.v1.APIServiceSpec
     package struct APIServiceSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 683) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 701) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The Service of the server. Not set for groups that this server offers itself.
@@ -137,7 +137,7 @@ extension APIRegistrationV1 {
     ///
     /// k8s.io.kube_aggregator.pkg.apis.apiregistration.v1.APIServiceStatus
     package struct APIServiceStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 684) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 702) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The latest observations of the object's state, one of each type.
@@ -151,7 +151,7 @@ extension APIRegistrationV1 {
     ///
     /// k8s.io.kube_aggregator.pkg.apis.apiregistration.v1.ServiceReference
     package struct ServiceReference: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 685) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 703) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The Service's namespace.

@@ -9,7 +9,7 @@ extension APIRuntime {
     ///
     /// k8s.io.apimachinery.pkg.runtime.RawExtension
     package struct RawExtension: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 549) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 567) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var raw: [UInt8] {
@@ -20,7 +20,7 @@ extension APIRuntime {
 
     /// k8s.io.apimachinery.pkg.runtime.TypeMeta
     package struct TypeMeta: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 550) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 568) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var apiVersion: String {
@@ -35,7 +35,7 @@ extension APIRuntime {
 
     /// k8s.io.apimachinery.pkg.runtime.Unknown
     package struct Unknown: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 551) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 569) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var typeMeta: APIRuntime.TypeMeta {

@@ -89,7 +89,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.ApplyConfiguration
     package struct ApplyConfiguration: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 612) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 630) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// A CEL expression that builds the fields to merge, such as `Object{spec: Object.spec{replicas: 3}}`. It may
@@ -104,7 +104,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.AuditAnnotation
     package struct AuditAnnotation: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 613) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 631) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The annotation's key.
@@ -123,7 +123,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.ExpressionWarning
     package struct ExpressionWarning: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 614) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 632) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Where the expression stands.
@@ -142,7 +142,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.JSONPatch
     package struct JSONPatch: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 615) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 633) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// A CEL expression that gives a list of operations, such as `[JSONPatch{op: "add", path: "/spec/replicas",
@@ -157,7 +157,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.MatchCondition
     package struct MatchCondition: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 616) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 634) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// A name for it, unique in the list.
@@ -176,7 +176,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.MatchResources
     package struct MatchResources: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 617) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 635) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The namespaces, by their labels. All when empty.
@@ -210,7 +210,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.MutatingAdmissionPolicy
     package struct MutatingAdmissionPolicy: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 618) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 636) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -229,7 +229,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.MutatingAdmissionPolicyBinding
     package struct MutatingAdmissionPolicyBinding: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 619) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 637) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -248,7 +248,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.MutatingAdmissionPolicyBindingList
     package struct MutatingAdmissionPolicyBindingList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 620) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 638) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -267,7 +267,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.MutatingAdmissionPolicyBindingSpec
     package struct MutatingAdmissionPolicyBindingSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 621) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 639) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The name of the policy. The binding does nothing while that policy is missing.
@@ -291,7 +291,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.MutatingAdmissionPolicyList
     package struct MutatingAdmissionPolicyList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 622) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 640) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -310,7 +310,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.MutatingAdmissionPolicySpec
     package struct MutatingAdmissionPolicySpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 623) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 641) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The kind of the objects that bindings pass as `params`.
@@ -355,7 +355,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.MutatingWebhook
     package struct MutatingWebhook: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 624) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 642) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// A full DNS name for it, unique in the list.
@@ -424,7 +424,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.MutatingWebhookConfiguration
     package struct MutatingWebhookConfiguration: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 625) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 643) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -443,7 +443,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.MutatingWebhookConfigurationList
     package struct MutatingWebhookConfigurationList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 626) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 644) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -462,7 +462,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.Mutation
     package struct Mutation: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 627) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 645) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The form of the change, which says which of the other fields is set.
@@ -486,7 +486,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.NamedRuleWithOperations
     package struct NamedRuleWithOperations: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 628) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 646) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The names of the objects. All when empty.
@@ -505,7 +505,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.ParamKind
     package struct ParamKind: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 629) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 647) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The kind's group and version.
@@ -524,7 +524,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.ParamRef
     package struct ParamRef: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 630) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 648) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name. Not along with selector.
@@ -553,7 +553,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.Rule
     package struct Rule: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 631) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 649) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The groups. * means all.
@@ -582,7 +582,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.RuleWithOperations
     package struct RuleWithOperations: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 632) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 650) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// CREATE, UPDATE, DELETE or CONNECT. * means all.
@@ -601,7 +601,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.ServiceReference
     package struct ServiceReference: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 633) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 651) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The Service's namespace.
@@ -630,7 +630,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.TypeChecking
     package struct TypeChecking: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 634) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 652) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The doubts.
@@ -644,7 +644,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.ValidatingAdmissionPolicy
     package struct ValidatingAdmissionPolicy: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 635) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 653) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -668,7 +668,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.ValidatingAdmissionPolicyBinding
     package struct ValidatingAdmissionPolicyBinding: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 636) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 654) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -687,7 +687,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.ValidatingAdmissionPolicyBindingList
     package struct ValidatingAdmissionPolicyBindingList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 637) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 655) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -706,7 +706,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.ValidatingAdmissionPolicyBindingSpec
     package struct ValidatingAdmissionPolicyBindingSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 638) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 656) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The policy.
@@ -736,7 +736,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.ValidatingAdmissionPolicyList
     package struct ValidatingAdmissionPolicyList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 639) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 657) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -755,7 +755,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.ValidatingAdmissionPolicySpec
     package struct ValidatingAdmissionPolicySpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 640) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 658) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The kind of the parameters. There are none when not set.
@@ -799,7 +799,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.ValidatingAdmissionPolicyStatus
     package struct ValidatingAdmissionPolicyStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 641) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 659) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The latest metadata.generation that the controller has acted on.
@@ -823,7 +823,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.ValidatingWebhook
     package struct ValidatingWebhook: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 642) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 660) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// A full DNS name for it, unique in the list.
@@ -887,7 +887,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.ValidatingWebhookConfiguration
     package struct ValidatingWebhookConfiguration: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 643) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 661) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -906,7 +906,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.ValidatingWebhookConfigurationList
     package struct ValidatingWebhookConfigurationList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 644) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 662) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -925,7 +925,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.Validation
     package struct Validation: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 645) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 663) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The expression of CEL. It may use object, oldObject, request, params, variables and authorizer.
@@ -954,7 +954,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.Variable
     package struct Variable: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 646) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 664) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The name. Other expressions use it as variables.NAME.
@@ -973,7 +973,7 @@ extension AdmissionRegistrationV1 {
     ///
     /// k8s.io.api.admissionregistration.v1.WebhookClientConfig
     package struct WebhookClientConfig: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 647) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 665) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The Service to call. Not along with url.

@@ -24,7 +24,7 @@ extension AdmissionV1 {
 
     /// k8s.io.api.admission.v1.AdmissionRequest
     package struct AdmissionRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 609) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 627) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var uid: String {
@@ -91,7 +91,7 @@ extension AdmissionV1 {
 
     /// k8s.io.api.admission.v1.AdmissionResponse
     package struct AdmissionResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 610) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 628) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var uid: String {
@@ -127,7 +127,7 @@ extension AdmissionV1 {
 
     /// k8s.io.api.admission.v1.AdmissionReview
     package struct AdmissionReview: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 611) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 629) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var request: AdmissionV1.AdmissionRequest? {

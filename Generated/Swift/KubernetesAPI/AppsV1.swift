@@ -52,7 +52,7 @@ extension AppsV1 {
     ///
     /// k8s.io.api.apps.v1.ControllerRevision
     package struct ControllerRevision: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 930) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 948) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -76,7 +76,7 @@ extension AppsV1 {
     ///
     /// k8s.io.api.apps.v1.ControllerRevisionList
     package struct ControllerRevisionList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 931) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 949) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -95,7 +95,7 @@ extension AppsV1 {
     ///
     /// k8s.io.api.apps.v1.DaemonSet
     package struct DaemonSet: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 932) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 950) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -119,7 +119,7 @@ extension AppsV1 {
     ///
     /// k8s.io.api.apps.v1.DaemonSetCondition
     package struct DaemonSetCondition: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 933) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 951) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// What the condition is about. There is at most one condition of each type.
@@ -153,7 +153,7 @@ extension AppsV1 {
     ///
     /// k8s.io.api.apps.v1.DaemonSetList
     package struct DaemonSetList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 934) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 952) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -172,7 +172,7 @@ extension AppsV1 {
     ///
     /// k8s.io.api.apps.v1.DaemonSetSpec
     package struct DaemonSetSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 935) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 953) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Which pods belong to the set. It must match the template's labels, and cannot be changed.
@@ -208,7 +208,7 @@ extension AppsV1 {
     ///
     /// k8s.io.api.apps.v1.DaemonSetStatus
     package struct DaemonSetStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 936) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 954) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Nodes that run the pod and should.
@@ -268,7 +268,7 @@ extension AppsV1 {
     ///
     /// k8s.io.api.apps.v1.DaemonSetUpdateStrategy
     package struct DaemonSetUpdateStrategy: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 937) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 955) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// RollingUpdate, the default, replaces pods node after node. OnDelete replaces a pod only after somebody
@@ -288,7 +288,7 @@ extension AppsV1 {
     ///
     /// k8s.io.api.apps.v1.Deployment
     package struct Deployment: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 938) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 956) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -312,7 +312,7 @@ extension AppsV1 {
     ///
     /// k8s.io.api.apps.v1.DeploymentCondition
     package struct DeploymentCondition: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 939) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 957) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// What the condition is about. There is at most one condition of each type.
@@ -351,7 +351,7 @@ extension AppsV1 {
     ///
     /// k8s.io.api.apps.v1.DeploymentList
     package struct DeploymentList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 940) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 958) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -370,7 +370,7 @@ extension AppsV1 {
     ///
     /// k8s.io.api.apps.v1.DeploymentSpec
     package struct DeploymentSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 941) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 959) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// How many pods are wanted. 1 by default; 0 is allowed.
@@ -421,7 +421,7 @@ extension AppsV1 {
     ///
     /// k8s.io.api.apps.v1.DeploymentStatus
     package struct DeploymentStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 942) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 960) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The latest metadata.generation that the controller has acted on.
@@ -476,7 +476,7 @@ extension AppsV1 {
     ///
     /// k8s.io.api.apps.v1.DeploymentStrategy
     package struct DeploymentStrategy: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 943) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 961) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// RollingUpdate, the default, starts new pods while old ones still run. Recreate ends all old pods first.
@@ -495,7 +495,7 @@ extension AppsV1 {
     ///
     /// k8s.io.api.apps.v1.ReplicaSet
     package struct ReplicaSet: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 944) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 962) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -519,7 +519,7 @@ extension AppsV1 {
     ///
     /// k8s.io.api.apps.v1.ReplicaSetCondition
     package struct ReplicaSetCondition: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 945) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 963) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// What the condition is about. There is at most one condition of each type.
@@ -553,7 +553,7 @@ extension AppsV1 {
     ///
     /// k8s.io.api.apps.v1.ReplicaSetList
     package struct ReplicaSetList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 946) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 964) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -572,7 +572,7 @@ extension AppsV1 {
     ///
     /// k8s.io.api.apps.v1.ReplicaSetSpec
     package struct ReplicaSetSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 947) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 965) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// How many pods are wanted. 1 by default; 0 is allowed.
@@ -602,7 +602,7 @@ extension AppsV1 {
     ///
     /// k8s.io.api.apps.v1.ReplicaSetStatus
     package struct ReplicaSetStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 948) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 966) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Pods that the selector matches.
@@ -646,7 +646,7 @@ extension AppsV1 {
     ///
     /// k8s.io.api.apps.v1.RollingUpdateDaemonSet
     package struct RollingUpdateDaemonSet: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 949) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 967) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// How many nodes may be without an available pod during the update: a number, or a percentage of the nodes,
@@ -667,7 +667,7 @@ extension AppsV1 {
     ///
     /// k8s.io.api.apps.v1.RollingUpdateDeployment
     package struct RollingUpdateDeployment: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 950) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 968) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// How many pods may be missing during the rollout: a number, or a percentage of replicas, rounded down. 25% by
@@ -688,7 +688,7 @@ extension AppsV1 {
     ///
     /// k8s.io.api.apps.v1.RollingUpdateStatefulSetStrategy
     package struct RollingUpdateStatefulSetStrategy: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 951) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 969) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Only pods with this ordinal or a higher one are updated. 0, the default, updates all.
@@ -708,7 +708,7 @@ extension AppsV1 {
     ///
     /// k8s.io.api.apps.v1.StatefulSet
     package struct StatefulSet: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 952) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 970) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -732,7 +732,7 @@ extension AppsV1 {
     ///
     /// k8s.io.api.apps.v1.StatefulSetCondition
     package struct StatefulSetCondition: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 953) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 971) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// What the condition is about. There is at most one condition of each type.
@@ -766,7 +766,7 @@ extension AppsV1 {
     ///
     /// k8s.io.api.apps.v1.StatefulSetList
     package struct StatefulSetList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 954) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 972) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -785,7 +785,7 @@ extension AppsV1 {
     ///
     /// k8s.io.api.apps.v1.StatefulSetOrdinals
     package struct StatefulSetOrdinals: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 955) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 973) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The number of the first pod. 0 by default.
@@ -799,7 +799,7 @@ extension AppsV1 {
     ///
     /// k8s.io.api.apps.v1.StatefulSetPersistentVolumeClaimRetentionPolicy
     package struct StatefulSetPersistentVolumeClaimRetentionPolicy: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 956) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 974) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// When the StatefulSet is deleted: Retain, the default, keeps the claims; Delete deletes them with it.
@@ -819,7 +819,7 @@ extension AppsV1 {
     ///
     /// k8s.io.api.apps.v1.StatefulSetSpec
     package struct StatefulSetSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 957) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 975) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// How many pods are wanted. 1 by default.
@@ -886,7 +886,7 @@ extension AppsV1 {
     ///
     /// k8s.io.api.apps.v1.StatefulSetStatus
     package struct StatefulSetStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 958) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 976) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The latest metadata.generation that the controller has acted on.
@@ -946,7 +946,7 @@ extension AppsV1 {
     ///
     /// k8s.io.api.apps.v1.StatefulSetUpdateStrategy
     package struct StatefulSetUpdateStrategy: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 959) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 977) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// RollingUpdate, the default, replaces pods from the highest number down. OnDelete replaces a pod only after

@@ -29,7 +29,7 @@ extension AuditV1 {
     ///
     /// k8s.io.apiserver.pkg.apis.audit.v1.AuthenticationMetadata
     package struct AuthenticationMetadata: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 960) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 978) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The verb that permitted a constrained impersonation.
@@ -41,7 +41,7 @@ extension AuditV1 {
 
     /// k8s.io.apiserver.pkg.apis.audit.v1.Event
     package struct Event: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 961) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 979) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var level: AuditV1.Level {
@@ -119,7 +119,7 @@ extension AuditV1 {
     ///
     /// k8s.io.apiserver.pkg.apis.audit.v1.EventList
     package struct EventList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 962) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 980) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -136,7 +136,7 @@ extension AuditV1 {
 
     /// k8s.io.apiserver.pkg.apis.audit.v1.GroupResources
     package struct GroupResources: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 963) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 981) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var group: String {
@@ -155,7 +155,7 @@ extension AuditV1 {
 
     /// k8s.io.apiserver.pkg.apis.audit.v1.ObjectReference
     package struct ObjectReference: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 964) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 982) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var resource: String {
@@ -194,7 +194,7 @@ extension AuditV1 {
 
     /// k8s.io.apiserver.pkg.apis.audit.v1.Policy
     package struct Policy: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 965) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 983) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -220,7 +220,7 @@ extension AuditV1 {
     ///
     /// k8s.io.apiserver.pkg.apis.audit.v1.PolicyList
     package struct PolicyList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 966) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 984) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -237,7 +237,7 @@ extension AuditV1 {
 
     /// k8s.io.apiserver.pkg.apis.audit.v1.PolicyRule
     package struct PolicyRule: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 967) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 985) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var level: AuditV1.Level {

@@ -9,7 +9,7 @@ extension AuthenticationV1 {
     ///
     /// k8s.io.api.authentication.v1.BoundObjectReference
     package struct BoundObjectReference: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 598) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 616) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's kind: Pod, Secret or Node.
@@ -38,7 +38,7 @@ extension AuthenticationV1 {
     ///
     /// k8s.io.api.authentication.v1.ExtraValue
     package struct ExtraValue: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 599) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 617) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var items: [String] {
@@ -51,7 +51,7 @@ extension AuthenticationV1 {
     ///
     /// k8s.io.api.authentication.v1.SelfSubjectReview
     package struct SelfSubjectReview: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 600) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 618) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -70,7 +70,7 @@ extension AuthenticationV1 {
     ///
     /// k8s.io.api.authentication.v1.SelfSubjectReviewStatus
     package struct SelfSubjectReviewStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 601) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 619) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The user.
@@ -84,7 +84,7 @@ extension AuthenticationV1 {
     ///
     /// k8s.io.api.authentication.v1.TokenRequest
     package struct TokenRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 602) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 620) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -108,7 +108,7 @@ extension AuthenticationV1 {
     ///
     /// k8s.io.api.authentication.v1.TokenRequestSpec
     package struct TokenRequestSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 603) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 621) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Who the token is for. The API server when empty.
@@ -132,7 +132,7 @@ extension AuthenticationV1 {
     ///
     /// k8s.io.api.authentication.v1.TokenRequestStatus
     package struct TokenRequestStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 604) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 622) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The token itself.
@@ -151,7 +151,7 @@ extension AuthenticationV1 {
     ///
     /// k8s.io.api.authentication.v1.TokenReview
     package struct TokenReview: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 605) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 623) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -175,7 +175,7 @@ extension AuthenticationV1 {
     ///
     /// k8s.io.api.authentication.v1.TokenReviewSpec
     package struct TokenReviewSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 606) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 624) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The token itself.
@@ -194,7 +194,7 @@ extension AuthenticationV1 {
     ///
     /// k8s.io.api.authentication.v1.TokenReviewStatus
     package struct TokenReviewStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 607) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 625) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Whether the token belongs to a known user.
@@ -223,7 +223,7 @@ extension AuthenticationV1 {
     ///
     /// k8s.io.api.authentication.v1.UserInfo
     package struct UserInfo: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 608) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 626) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The user's name.

@@ -9,7 +9,7 @@ extension AuthorizationV1 {
     ///
     /// k8s.io.api.authorization.v1.ExtraValue
     package struct ExtraValue: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 968) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 986) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var items: [String] {
@@ -22,7 +22,7 @@ extension AuthorizationV1 {
     ///
     /// k8s.io.api.authorization.v1.FieldSelectorAttributes
     package struct FieldSelectorAttributes: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 969) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 987) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The selector in the form that queries have. Not along with requirements.
@@ -41,7 +41,7 @@ extension AuthorizationV1 {
     ///
     /// k8s.io.api.authorization.v1.LabelSelectorAttributes
     package struct LabelSelectorAttributes: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 970) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 988) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The selector in the form that queries have. Not along with requirements.
@@ -60,7 +60,7 @@ extension AuthorizationV1 {
     ///
     /// k8s.io.api.authorization.v1.LocalSubjectAccessReview
     package struct LocalSubjectAccessReview: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 971) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 989) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -84,7 +84,7 @@ extension AuthorizationV1 {
     ///
     /// k8s.io.api.authorization.v1.NonResourceAttributes
     package struct NonResourceAttributes: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 972) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 990) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The path.
@@ -103,7 +103,7 @@ extension AuthorizationV1 {
     ///
     /// k8s.io.api.authorization.v1.NonResourceRule
     package struct NonResourceRule: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 973) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 991) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// What may be done. * means everything.
@@ -122,7 +122,7 @@ extension AuthorizationV1 {
     ///
     /// k8s.io.api.authorization.v1.ResourceAttributes
     package struct ResourceAttributes: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 974) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 992) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The namespace. Empty for all, and for kinds of the whole cluster.
@@ -176,7 +176,7 @@ extension AuthorizationV1 {
     ///
     /// k8s.io.api.authorization.v1.ResourceRule
     package struct ResourceRule: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 975) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 993) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// What may be done. * means everything.
@@ -205,7 +205,7 @@ extension AuthorizationV1 {
     ///
     /// k8s.io.api.authorization.v1.SelfSubjectAccessReview
     package struct SelfSubjectAccessReview: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 976) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 994) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -229,7 +229,7 @@ extension AuthorizationV1 {
     ///
     /// k8s.io.api.authorization.v1.SelfSubjectAccessReviewSpec
     package struct SelfSubjectAccessReviewSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 977) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 995) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// What is asked about, when it is a resource.
@@ -248,7 +248,7 @@ extension AuthorizationV1 {
     ///
     /// k8s.io.api.authorization.v1.SelfSubjectRulesReview
     package struct SelfSubjectRulesReview: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 978) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 996) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -272,7 +272,7 @@ extension AuthorizationV1 {
     ///
     /// k8s.io.api.authorization.v1.SelfSubjectRulesReviewSpec
     package struct SelfSubjectRulesReviewSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 979) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 997) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The namespace's name.
@@ -286,7 +286,7 @@ extension AuthorizationV1 {
     ///
     /// k8s.io.api.authorization.v1.SubjectAccessReview
     package struct SubjectAccessReview: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 980) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 998) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -310,7 +310,7 @@ extension AuthorizationV1 {
     ///
     /// k8s.io.api.authorization.v1.SubjectAccessReviewSpec
     package struct SubjectAccessReviewSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 981) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 999) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// What is asked about, when it is a resource.
@@ -349,7 +349,7 @@ extension AuthorizationV1 {
     ///
     /// k8s.io.api.authorization.v1.SubjectAccessReviewStatus
     package struct SubjectAccessReviewStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 982) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1000) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Whether it is allowed.
@@ -378,7 +378,7 @@ extension AuthorizationV1 {
     ///
     /// k8s.io.api.authorization.v1.SubjectRulesReviewStatus
     package struct SubjectRulesReviewStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 983) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1001) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Rights for resources.

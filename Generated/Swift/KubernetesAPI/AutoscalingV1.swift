@@ -7,7 +7,7 @@ package enum AutoscalingV1 {}
 extension AutoscalingV1 {
     /// k8s.io.api.autoscaling.v1.ContainerResourceMetricSource
     package struct ContainerResourceMetricSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 984) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1002) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: CoreV1.ResourceName {
@@ -30,7 +30,7 @@ extension AutoscalingV1 {
 
     /// k8s.io.api.autoscaling.v1.ContainerResourceMetricStatus
     package struct ContainerResourceMetricStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 985) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1003) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: CoreV1.ResourceName {
@@ -55,7 +55,7 @@ extension AutoscalingV1 {
     ///
     /// k8s.io.api.autoscaling.v1.CrossVersionObjectReference
     package struct CrossVersionObjectReference: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 986) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1004) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's kind.
@@ -77,7 +77,7 @@ extension AutoscalingV1 {
 
     /// k8s.io.api.autoscaling.v1.ExternalMetricSource
     package struct ExternalMetricSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 987) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1005) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metricName: String {
@@ -100,7 +100,7 @@ extension AutoscalingV1 {
 
     /// k8s.io.api.autoscaling.v1.ExternalMetricStatus
     package struct ExternalMetricStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 988) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1006) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metricName: String {
@@ -125,7 +125,7 @@ extension AutoscalingV1 {
     ///
     /// k8s.io.api.autoscaling.v1.HorizontalPodAutoscaler
     package struct HorizontalPodAutoscaler: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 989) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1007) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -149,7 +149,7 @@ extension AutoscalingV1 {
     ///
     /// k8s.io.api.autoscaling.v1.HorizontalPodAutoscalerCondition
     package struct HorizontalPodAutoscalerCondition: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 990) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1008) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// What the condition is about. There is at most one condition of each type.
@@ -183,7 +183,7 @@ extension AutoscalingV1 {
     ///
     /// k8s.io.api.autoscaling.v1.HorizontalPodAutoscalerList
     package struct HorizontalPodAutoscalerList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 991) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1009) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -202,7 +202,7 @@ extension AutoscalingV1 {
     ///
     /// k8s.io.api.autoscaling.v1.HorizontalPodAutoscalerSpec
     package struct HorizontalPodAutoscalerSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 992) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1010) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The workload, such as a Deployment.
@@ -231,7 +231,7 @@ extension AutoscalingV1 {
     ///
     /// k8s.io.api.autoscaling.v1.HorizontalPodAutoscalerStatus
     package struct HorizontalPodAutoscalerStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 993) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1011) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The latest metadata.generation that the controller has acted on.
@@ -263,7 +263,7 @@ extension AutoscalingV1 {
 
     /// k8s.io.api.autoscaling.v1.MetricSpec
     package struct MetricSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 994) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1012) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var type: AutoscalingV2.MetricSourceType {
@@ -294,7 +294,7 @@ extension AutoscalingV1 {
 
     /// k8s.io.api.autoscaling.v1.MetricStatus
     package struct MetricStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 995) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1013) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var type: AutoscalingV2.MetricSourceType {
@@ -325,7 +325,7 @@ extension AutoscalingV1 {
 
     /// k8s.io.api.autoscaling.v1.ObjectMetricSource
     package struct ObjectMetricSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 996) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1014) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var target: AutoscalingV1.CrossVersionObjectReference {
@@ -352,7 +352,7 @@ extension AutoscalingV1 {
 
     /// k8s.io.api.autoscaling.v1.ObjectMetricStatus
     package struct ObjectMetricStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 997) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1015) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var target: AutoscalingV1.CrossVersionObjectReference {
@@ -379,7 +379,7 @@ extension AutoscalingV1 {
 
     /// k8s.io.api.autoscaling.v1.PodsMetricSource
     package struct PodsMetricSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 998) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1016) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metricName: String {
@@ -398,7 +398,7 @@ extension AutoscalingV1 {
 
     /// k8s.io.api.autoscaling.v1.PodsMetricStatus
     package struct PodsMetricStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 999) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1017) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metricName: String {
@@ -417,7 +417,7 @@ extension AutoscalingV1 {
 
     /// k8s.io.api.autoscaling.v1.ResourceMetricSource
     package struct ResourceMetricSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1000) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1018) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: CoreV1.ResourceName {
@@ -436,7 +436,7 @@ extension AutoscalingV1 {
 
     /// k8s.io.api.autoscaling.v1.ResourceMetricStatus
     package struct ResourceMetricStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1001) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1019) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var name: CoreV1.ResourceName {
@@ -457,7 +457,7 @@ extension AutoscalingV1 {
     ///
     /// k8s.io.api.autoscaling.v1.Scale
     package struct Scale: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1002) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1020) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -481,7 +481,7 @@ extension AutoscalingV1 {
     ///
     /// k8s.io.api.autoscaling.v1.ScaleSpec
     package struct ScaleSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1003) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1021) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// How many pods are wanted.
@@ -495,7 +495,7 @@ extension AutoscalingV1 {
     ///
     /// k8s.io.api.autoscaling.v1.ScaleStatus
     package struct ScaleStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1004) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1022) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// How many pods there are.

@@ -56,7 +56,7 @@ extension AutoscalingV2 {
     ///
     /// k8s.io.api.autoscaling.v2.ContainerResourceMetricSource
     package struct ContainerResourceMetricSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1005) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1023) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The resource, such as cpu.
@@ -80,7 +80,7 @@ extension AutoscalingV2 {
     ///
     /// k8s.io.api.autoscaling.v2.ContainerResourceMetricStatus
     package struct ContainerResourceMetricStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1006) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1024) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The resource, such as cpu.
@@ -104,7 +104,7 @@ extension AutoscalingV2 {
     ///
     /// k8s.io.api.autoscaling.v2.CrossVersionObjectReference
     package struct CrossVersionObjectReference: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1007) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1025) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's kind.
@@ -128,7 +128,7 @@ extension AutoscalingV2 {
     ///
     /// k8s.io.api.autoscaling.v2.ExternalMetricSource
     package struct ExternalMetricSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1008) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1026) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The metric.
@@ -147,7 +147,7 @@ extension AutoscalingV2 {
     ///
     /// k8s.io.api.autoscaling.v2.ExternalMetricStatus
     package struct ExternalMetricStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1009) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1027) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The metric.
@@ -166,7 +166,7 @@ extension AutoscalingV2 {
     ///
     /// k8s.io.api.autoscaling.v2.HPAScalingPolicy
     package struct HPAScalingPolicy: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1010) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1028) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Pods counts pods, Percent parts of the present number.
@@ -190,7 +190,7 @@ extension AutoscalingV2 {
     ///
     /// k8s.io.api.autoscaling.v2.HPAScalingRules
     package struct HPAScalingRules: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1011) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1029) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Which of the policies counts: Max, the default, Min, or Disabled for no change.
@@ -221,7 +221,7 @@ extension AutoscalingV2 {
     ///
     /// k8s.io.api.autoscaling.v2.HorizontalPodAutoscaler
     package struct HorizontalPodAutoscaler: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1012) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1030) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -245,7 +245,7 @@ extension AutoscalingV2 {
     ///
     /// k8s.io.api.autoscaling.v2.HorizontalPodAutoscalerBehavior
     package struct HorizontalPodAutoscalerBehavior: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1013) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1031) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Upwards. By default by 4 pods or to the double in 15 seconds, whichever is more.
@@ -264,7 +264,7 @@ extension AutoscalingV2 {
     ///
     /// k8s.io.api.autoscaling.v2.HorizontalPodAutoscalerCondition
     package struct HorizontalPodAutoscalerCondition: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1014) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1032) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// What the condition is about. There is at most one condition of each type.
@@ -298,7 +298,7 @@ extension AutoscalingV2 {
     ///
     /// k8s.io.api.autoscaling.v2.HorizontalPodAutoscalerList
     package struct HorizontalPodAutoscalerList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1015) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1033) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -317,7 +317,7 @@ extension AutoscalingV2 {
     ///
     /// k8s.io.api.autoscaling.v2.HorizontalPodAutoscalerSpec
     package struct HorizontalPodAutoscalerSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1016) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1034) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The workload, such as a Deployment.
@@ -351,7 +351,7 @@ extension AutoscalingV2 {
     ///
     /// k8s.io.api.autoscaling.v2.HorizontalPodAutoscalerStatus
     package struct HorizontalPodAutoscalerStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1017) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1035) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The latest metadata.generation that the controller has acted on.
@@ -390,7 +390,7 @@ extension AutoscalingV2 {
     ///
     /// k8s.io.api.autoscaling.v2.MetricIdentifier
     package struct MetricIdentifier: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1018) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1036) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The metric's name.
@@ -409,7 +409,7 @@ extension AutoscalingV2 {
     ///
     /// k8s.io.api.autoscaling.v2.MetricSpec
     package struct MetricSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1019) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1037) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Resource, ContainerResource, Pods, Object or External.
@@ -448,7 +448,7 @@ extension AutoscalingV2 {
     ///
     /// k8s.io.api.autoscaling.v2.MetricStatus
     package struct MetricStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1020) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1038) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Resource, ContainerResource, Pods, Object or External.
@@ -487,7 +487,7 @@ extension AutoscalingV2 {
     ///
     /// k8s.io.api.autoscaling.v2.MetricTarget
     package struct MetricTarget: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1021) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1039) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Utilization, Value or AverageValue: which of the others is set.
@@ -516,7 +516,7 @@ extension AutoscalingV2 {
     ///
     /// k8s.io.api.autoscaling.v2.MetricValueStatus
     package struct MetricValueStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1022) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1040) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The value itself.
@@ -540,7 +540,7 @@ extension AutoscalingV2 {
     ///
     /// k8s.io.api.autoscaling.v2.ObjectMetricSource
     package struct ObjectMetricSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1023) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1041) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object that the metric is about.
@@ -564,7 +564,7 @@ extension AutoscalingV2 {
     ///
     /// k8s.io.api.autoscaling.v2.ObjectMetricStatus
     package struct ObjectMetricStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1024) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1042) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The metric.
@@ -588,7 +588,7 @@ extension AutoscalingV2 {
     ///
     /// k8s.io.api.autoscaling.v2.PodsMetricSource
     package struct PodsMetricSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1025) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1043) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The metric.
@@ -607,7 +607,7 @@ extension AutoscalingV2 {
     ///
     /// k8s.io.api.autoscaling.v2.PodsMetricStatus
     package struct PodsMetricStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1026) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1044) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The metric.
@@ -626,7 +626,7 @@ extension AutoscalingV2 {
     ///
     /// k8s.io.api.autoscaling.v2.ResourceMetricSource
     package struct ResourceMetricSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1027) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1045) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The resource, such as cpu.
@@ -645,7 +645,7 @@ extension AutoscalingV2 {
     ///
     /// k8s.io.api.autoscaling.v2.ResourceMetricStatus
     package struct ResourceMetricStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1028) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1046) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The resource, such as cpu.

@@ -55,7 +55,7 @@ extension BatchV1 {
     ///
     /// k8s.io.api.batch.v1.CronJob
     package struct CronJob: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1029) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1047) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -79,7 +79,7 @@ extension BatchV1 {
     ///
     /// k8s.io.api.batch.v1.CronJobList
     package struct CronJobList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1030) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1048) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -98,7 +98,7 @@ extension BatchV1 {
     ///
     /// k8s.io.api.batch.v1.CronJobSpec
     package struct CronJobSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1031) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1049) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The times, in the form of cron: minute, hour, day of month, month, day of week.
@@ -148,7 +148,7 @@ extension BatchV1 {
     ///
     /// k8s.io.api.batch.v1.CronJobStatus
     package struct CronJobStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1032) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1050) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The Jobs that run.
@@ -172,7 +172,7 @@ extension BatchV1 {
     ///
     /// k8s.io.api.batch.v1.Job
     package struct Job: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1033) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1051) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -196,7 +196,7 @@ extension BatchV1 {
     ///
     /// k8s.io.api.batch.v1.JobCondition
     package struct JobCondition: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1034) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1052) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// What the condition is about. There is at most one condition of each type.
@@ -235,7 +235,7 @@ extension BatchV1 {
     ///
     /// k8s.io.api.batch.v1.JobList
     package struct JobList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1035) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1053) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -254,7 +254,7 @@ extension BatchV1 {
     ///
     /// k8s.io.api.batch.v1.JobSpec
     package struct JobSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1036) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1054) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// How many pods run at once at most. 1 by default.
@@ -345,7 +345,7 @@ extension BatchV1 {
     ///
     /// k8s.io.api.batch.v1.JobStatus
     package struct JobStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1037) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1055) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The latest observations of the object's state, one of each type.
@@ -409,7 +409,7 @@ extension BatchV1 {
     ///
     /// k8s.io.api.batch.v1.JobTemplateSpec
     package struct JobTemplateSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1038) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1056) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Labels and annotations of the Jobs.
@@ -428,7 +428,7 @@ extension BatchV1 {
     ///
     /// k8s.io.api.batch.v1.PodFailurePolicy
     package struct PodFailurePolicy: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1039) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1057) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The rules. The first that fits counts. At most 20.
@@ -442,7 +442,7 @@ extension BatchV1 {
     ///
     /// k8s.io.api.batch.v1.PodFailurePolicyOnExitCodesRequirement
     package struct PodFailurePolicyOnExitCodesRequirement: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1040) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1058) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The container. Any when not set.
@@ -466,7 +466,7 @@ extension BatchV1 {
     ///
     /// k8s.io.api.batch.v1.PodFailurePolicyOnPodConditionsPattern
     package struct PodFailurePolicyOnPodConditionsPattern: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1041) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1059) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The condition's type.
@@ -485,7 +485,7 @@ extension BatchV1 {
     ///
     /// k8s.io.api.batch.v1.PodFailurePolicyRule
     package struct PodFailurePolicyRule: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1042) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1060) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// FailJob fails the Job, FailIndex the index; Ignore does not count the failure, Count counts it as usual.
@@ -509,7 +509,7 @@ extension BatchV1 {
     ///
     /// k8s.io.api.batch.v1.SuccessPolicy
     package struct SuccessPolicy: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1043) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1061) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The rules. The first that holds ends the Job.
@@ -523,7 +523,7 @@ extension BatchV1 {
     ///
     /// k8s.io.api.batch.v1.SuccessPolicyRule
     package struct SuccessPolicyRule: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1044) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1062) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The indexes that matter, such as 1,3-5,7. All of them must succeed when succeededCount is not set.
@@ -542,7 +542,7 @@ extension BatchV1 {
     ///
     /// k8s.io.api.batch.v1.UncountedTerminatedPods
     package struct UncountedTerminatedPods: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1045) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1063) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The identifiers of those that succeeded.

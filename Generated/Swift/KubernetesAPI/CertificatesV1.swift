@@ -47,7 +47,7 @@ extension CertificatesV1 {
     ///
     /// k8s.io.api.certificates.v1.CertificateSigningRequest
     package struct CertificateSigningRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1046) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1064) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -71,7 +71,7 @@ extension CertificatesV1 {
     ///
     /// k8s.io.api.certificates.v1.CertificateSigningRequestCondition
     package struct CertificateSigningRequestCondition: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1047) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1065) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Approved, Denied or Failed.
@@ -110,7 +110,7 @@ extension CertificatesV1 {
     ///
     /// k8s.io.api.certificates.v1.CertificateSigningRequestList
     package struct CertificateSigningRequestList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1048) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1066) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -129,7 +129,7 @@ extension CertificatesV1 {
     ///
     /// k8s.io.api.certificates.v1.CertificateSigningRequestSpec
     package struct CertificateSigningRequestSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1049) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1067) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The request, a PEM block of PKCS #10, in base64.
@@ -178,7 +178,7 @@ extension CertificatesV1 {
     ///
     /// k8s.io.api.certificates.v1.CertificateSigningRequestStatus
     package struct CertificateSigningRequestStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1050) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1068) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The latest observations of the object's state, one of each type.
@@ -197,7 +197,7 @@ extension CertificatesV1 {
     ///
     /// k8s.io.api.certificates.v1.ExtraValue
     package struct ExtraValue: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1051) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1069) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var items: [String] {

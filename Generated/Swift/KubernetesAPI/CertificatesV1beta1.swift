@@ -9,7 +9,7 @@ extension CertificatesV1beta1 {
     ///
     /// k8s.io.api.certificates.v1beta1.ClusterTrustBundle
     package struct ClusterTrustBundle: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1055) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1070) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -28,7 +28,7 @@ extension CertificatesV1beta1 {
     ///
     /// k8s.io.api.certificates.v1beta1.ClusterTrustBundleList
     package struct ClusterTrustBundleList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1056) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1071) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -47,7 +47,7 @@ extension CertificatesV1beta1 {
     ///
     /// k8s.io.api.certificates.v1beta1.ClusterTrustBundleSpec
     package struct ClusterTrustBundleSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1057) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1072) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The signer, if any. Writing the bundle then takes the verb attest on it, and the bundle's name begins with

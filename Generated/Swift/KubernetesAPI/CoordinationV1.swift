@@ -16,7 +16,7 @@ extension CoordinationV1 {
     ///
     /// k8s.io.api.coordination.v1.Lease
     package struct Lease: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1058) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1073) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -35,7 +35,7 @@ extension CoordinationV1 {
     ///
     /// k8s.io.api.coordination.v1.LeaseList
     package struct LeaseList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1059) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1074) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -54,7 +54,7 @@ extension CoordinationV1 {
     ///
     /// k8s.io.api.coordination.v1.LeaseSpec
     package struct LeaseSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1060) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1075) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Who holds the lease.

@@ -559,7 +559,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.AWSElasticBlockStoreVolumeSource
     package struct AWSElasticBlockStoreVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 689) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 707) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The identifier of the disk.
@@ -589,7 +589,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.Affinity
     package struct Affinity: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 690) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 708) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// By the node's own labels.
@@ -613,7 +613,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.AppArmorProfile
     package struct AppArmorProfile: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 691) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 709) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// RuntimeDefault is the runtime's own profile, Localhost one loaded on the node, Unconfined none.
@@ -632,7 +632,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.AttachedVolume
     package struct AttachedVolume: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 692) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 710) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The volume's name.
@@ -649,7 +649,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.AvoidPods
     package struct AvoidPods: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 693) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 711) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var preferAvoidPods: [CoreV1.PreferAvoidPodsEntry] {
@@ -662,7 +662,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.AzureDiskVolumeSource
     package struct AzureDiskVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 694) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 712) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The name of the disk.
@@ -702,7 +702,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.AzureFilePersistentVolumeSource
     package struct AzureFilePersistentVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 695) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 713) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The Secret with the account's name and key.
@@ -731,7 +731,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.AzureFileVolumeSource
     package struct AzureFileVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 696) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 714) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The Secret with the account's name and key.
@@ -755,7 +755,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.Binding
     package struct Binding: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 697) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 715) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -774,7 +774,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.CSIPersistentVolumeSource
     package struct CSIPersistentVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 698) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 716) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The name of the driver.
@@ -834,7 +834,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.CSIVolumeSource
     package struct CSIVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 699) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 717) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The name of the driver.
@@ -868,7 +868,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.Capabilities
     package struct Capabilities: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 700) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 718) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Capabilities to give beyond the runtime's, without CAP_: NET_ADMIN. ALL stands for every one.
@@ -887,7 +887,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.CephFSPersistentVolumeSource
     package struct CephFSPersistentVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 701) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 719) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The addresses of Ceph's monitors.
@@ -926,7 +926,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.CephFSVolumeSource
     package struct CephFSVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 702) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 720) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The addresses of Ceph's monitors.
@@ -965,7 +965,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.CinderPersistentVolumeSource
     package struct CinderPersistentVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 703) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 721) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The identifier of the disk.
@@ -995,7 +995,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.CinderVolumeSource
     package struct CinderVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 704) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 722) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The identifier of the disk.
@@ -1025,7 +1025,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ClientIPConfig
     package struct ClientIPConfig: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 705) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 723) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Seconds after which the choice is forgotten: 1 to 86400, 10800 by default.
@@ -1039,7 +1039,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ClusterTrustBundleProjection
     package struct ClusterTrustBundleProjection: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 706) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 724) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// One bundle by its name. Not along with signerName and labelSelector.
@@ -1073,7 +1073,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ComponentCondition
     package struct ComponentCondition: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 707) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 725) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The condition: Healthy.
@@ -1102,7 +1102,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ComponentStatus
     package struct ComponentStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 708) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 726) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -1121,7 +1121,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ComponentStatusList
     package struct ComponentStatusList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 709) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 727) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -1140,7 +1140,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ConfigMap
     package struct ConfigMap: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 710) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 728) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -1169,7 +1169,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ConfigMapEnvSource
     package struct ConfigMapEnvSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 711) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 729) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Which object of the pod's namespace is meant.
@@ -1188,7 +1188,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ConfigMapKeySelector
     package struct ConfigMapKeySelector: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 712) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 730) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Which object of the pod's namespace is meant.
@@ -1212,7 +1212,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ConfigMapList
     package struct ConfigMapList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 713) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 731) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -1231,7 +1231,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ConfigMapNodeConfigSource
     package struct ConfigMapNodeConfigSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 714) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 732) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Identifies the ConfigMap or the entry in it. No longer used.
@@ -1265,7 +1265,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ConfigMapProjection
     package struct ConfigMapProjection: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 715) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 733) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Which object of the pod's namespace is meant.
@@ -1289,7 +1289,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ConfigMapVolumeSource
     package struct ConfigMapVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 716) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 734) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Which object of the pod's namespace is meant.
@@ -1319,7 +1319,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.Container
     package struct Container: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 717) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 735) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The container's name, unique within the pod. A DNS label. It cannot be changed.
@@ -1462,7 +1462,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ContainerExtendedResourceRequest
     package struct ContainerExtendedResourceRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 718) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 736) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The container that asks for the resource.
@@ -1486,7 +1486,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ContainerImage
     package struct ContainerImage: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 719) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 737) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The names of the image, by tag and by digest.
@@ -1505,7 +1505,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ContainerPort
     package struct ContainerPort: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 720) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 738) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// A name that Services can use for the port. At most 15 characters, unique within the pod.
@@ -1540,7 +1540,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ContainerResizePolicy
     package struct ContainerResizePolicy: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 721) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 739) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The resource: cpu or memory.
@@ -1559,7 +1559,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ContainerRestartRule
     package struct ContainerRestartRule: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 722) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 740) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Restart starts this container again, and RestartAllContainers the whole pod, from its first init container.
@@ -1578,7 +1578,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ContainerRestartRuleOnExitCodes
     package struct ContainerRestartRuleOnExitCodes: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 723) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 741) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Whether the exit code must be among the values (In) or not (NotIn).
@@ -1597,7 +1597,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ContainerState
     package struct ContainerState: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 724) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 742) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The container is not running yet, or not any more.
@@ -1621,7 +1621,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ContainerStateRunning
     package struct ContainerStateRunning: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 725) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 743) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// When it was started.
@@ -1635,7 +1635,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ContainerStateTerminated
     package struct ContainerStateTerminated: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 726) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 744) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The status that its process exited with.
@@ -1679,7 +1679,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ContainerStateWaiting
     package struct ContainerStateWaiting: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 727) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 745) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// One word on what it waits for, such as ContainerCreating or ImagePullBackOff.
@@ -1698,7 +1698,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ContainerStatus
     package struct ContainerStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 728) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 746) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The container's name.
@@ -1782,7 +1782,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ContainerUser
     package struct ContainerUser: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 729) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 747) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The user on Linux.
@@ -1796,7 +1796,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.DaemonEndpoint
     package struct DaemonEndpoint: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 730) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 748) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The number of the port.
@@ -1810,7 +1810,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.DownwardAPIProjection
     package struct DownwardAPIProjection: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 731) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 749) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The files.
@@ -1824,7 +1824,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.DownwardAPIVolumeFile
     package struct DownwardAPIVolumeFile: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 732) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 750) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The file, relative to the volume. No part of it may be "..".
@@ -1853,7 +1853,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.DownwardAPIVolumeSource
     package struct DownwardAPIVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 733) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 751) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The files.
@@ -1873,7 +1873,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.EmptyDirVolumeSource
     package struct EmptyDirVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 734) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 752) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Where the files are kept. Memory keeps them in a tmpfs, which counts as memory used. By default they are on
@@ -1893,7 +1893,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.EndpointAddress
     package struct EndpointAddress: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 735) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 753) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The address. Not a loopback, link-local or multicast one.
@@ -1922,7 +1922,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.EndpointPort
     package struct EndpointPort: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 736) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 754) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The port's name. It must be that of the Service's port; may be empty if there is just one.
@@ -1951,7 +1951,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.EndpointSubset
     package struct EndpointSubset: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 737) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 755) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Addresses that are ready.
@@ -1975,7 +1975,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.Endpoints
     package struct Endpoints: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 738) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 756) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -1994,7 +1994,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.EndpointsList
     package struct EndpointsList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 739) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 757) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -2013,7 +2013,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.EnvFromSource
     package struct EnvFromSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 740) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 758) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Text to put before each key.
@@ -2037,7 +2037,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.EnvVar
     package struct EnvVar: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 741) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 759) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The variable's name.
@@ -2061,7 +2061,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.EnvVarSource
     package struct EnvVarSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 742) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 760) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// A field of the pod, such as metadata.name, spec.nodeName or status.podIP.
@@ -2095,7 +2095,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.EphemeralContainer
     package struct EphemeralContainer: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 743) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 761) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var ephemeralContainerCommon: CoreV1.EphemeralContainerCommon {
@@ -2113,7 +2113,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.EphemeralContainerCommon
     package struct EphemeralContainerCommon: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 744) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 762) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The container's name, unique within the pod. A DNS label. It cannot be changed.
@@ -2253,7 +2253,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.EphemeralVolumeSource
     package struct EphemeralVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 745) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 763) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// What the claim is made from. It is named POD-VOLUME.
@@ -2267,7 +2267,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.Event
     package struct Event: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 746) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 764) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -2351,7 +2351,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.EventList
     package struct EventList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 747) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 765) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -2370,7 +2370,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.EventSeries
     package struct EventSeries: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 748) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 766) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// How many times it has happened.
@@ -2389,7 +2389,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.EventSource
     package struct EventSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 749) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 767) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The program.
@@ -2408,7 +2408,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ExecAction
     package struct ExecAction: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 750) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 768) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The program and its arguments. It is run without a shell.
@@ -2422,7 +2422,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.FCVolumeSource
     package struct FCVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 751) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 769) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The world wide names of the targets. Together with lun.
@@ -2457,7 +2457,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.FileKeySelector
     package struct FileKeySelector: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 752) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 770) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The emptyDir volume that has the file.
@@ -2486,7 +2486,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.FlexPersistentVolumeSource
     package struct FlexPersistentVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 753) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 771) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The name of the driver.
@@ -2521,7 +2521,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.FlexVolumeSource
     package struct FlexVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 754) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 772) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The name of the driver.
@@ -2556,7 +2556,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.FlockerVolumeSource
     package struct FlockerVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 755) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 773) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The name of the data set. Superseded by datasetUUID.
@@ -2575,7 +2575,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.GCEPersistentDiskVolumeSource
     package struct GCEPersistentDiskVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 756) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 774) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The name of the disk.
@@ -2605,7 +2605,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.GRPCAction
     package struct GRPCAction: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 757) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 775) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The port to ask at, 1 to 65535.
@@ -2624,7 +2624,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.GitRepoVolumeSource
     package struct GitRepoVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 758) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 776) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The address of the repository.
@@ -2648,7 +2648,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.GlusterfsPersistentVolumeSource
     package struct GlusterfsPersistentVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 759) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 777) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The Endpoints object with the servers' addresses.
@@ -2677,7 +2677,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.GlusterfsVolumeSource
     package struct GlusterfsVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 760) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 778) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The Endpoints object with the servers' addresses.
@@ -2701,7 +2701,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.HTTPGetAction
     package struct HTTPGetAction: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 761) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 779) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The path to ask for; / by default.
@@ -2735,7 +2735,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.HTTPHeader
     package struct HTTPHeader: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 762) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 780) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The header's name.
@@ -2754,7 +2754,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.HostAlias
     package struct HostAlias: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 763) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 781) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The address.
@@ -2773,7 +2773,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.HostIP
     package struct HostIP: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 764) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 782) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The address.
@@ -2787,7 +2787,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.HostPathVolumeSource
     package struct HostPathVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 765) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 783) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The path on the node. A symbolic link is followed.
@@ -2807,7 +2807,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ISCSIPersistentVolumeSource
     package struct ISCSIPersistentVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 766) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 784) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The address of the target, with the port unless that is 860 or 3260.
@@ -2872,7 +2872,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ISCSIVolumeSource
     package struct ISCSIVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 767) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 785) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The address of the target, with the port unless that is 860 or 3260.
@@ -2937,7 +2937,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ImageVolumeSource
     package struct ImageVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 768) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 786) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The image, named as for containers.
@@ -2957,7 +2957,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ImageVolumeStatus
     package struct ImageVolumeStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 769) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 787) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The mounted image, with its digest.
@@ -2971,7 +2971,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.KeyToPath
     package struct KeyToPath: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 770) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 788) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The entry's key.
@@ -2995,7 +2995,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.Lifecycle
     package struct Lifecycle: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 771) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 789) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Done right after the start, alongside the program. When it fails, the container is ended.
@@ -3019,7 +3019,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.LifecycleHandler
     package struct LifecycleHandler: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 772) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 790) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Run a command in the container.
@@ -3048,7 +3048,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.LimitRange
     package struct LimitRange: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 773) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 791) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -3067,7 +3067,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.LimitRangeItem
     package struct LimitRangeItem: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 774) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 792) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// What is limited: Pod, Container or PersistentVolumeClaim.
@@ -3106,7 +3106,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.LimitRangeList
     package struct LimitRangeList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 775) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 793) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -3125,7 +3125,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.LimitRangeSpec
     package struct LimitRangeSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 776) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 794) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The limits, by kind of thing.
@@ -3139,7 +3139,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.LinuxContainerUser
     package struct LinuxContainerUser: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 777) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 795) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The user's number.
@@ -3161,7 +3161,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.List
     package struct List: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 778) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 796) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -3180,7 +3180,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.LoadBalancerIngress
     package struct LoadBalancerIngress: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 779) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 797) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The address, where the load balancer has one.
@@ -3209,7 +3209,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.LoadBalancerStatus
     package struct LoadBalancerStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 780) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 798) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The ways to it.
@@ -3223,7 +3223,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.LocalObjectReference
     package struct LocalObjectReference: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 781) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 799) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name.
@@ -3237,7 +3237,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.LocalVolumeSource
     package struct LocalVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 782) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 800) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The path on the node.
@@ -3256,7 +3256,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ModifyVolumeStatus
     package struct ModifyVolumeStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 783) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 801) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The class to change to.
@@ -3275,7 +3275,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.NFSVolumeSource
     package struct NFSVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 784) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 802) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The name or address of the server.
@@ -3299,7 +3299,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.Namespace
     package struct Namespace: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 785) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 803) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -3323,7 +3323,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.NamespaceCondition
     package struct NamespaceCondition: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 786) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 804) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// What the condition is about. There is at most one condition of each type.
@@ -3357,7 +3357,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.NamespaceList
     package struct NamespaceList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 787) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 805) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -3376,7 +3376,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.NamespaceSpec
     package struct NamespaceSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 788) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 806) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Who must be done before the namespace may go.
@@ -3390,7 +3390,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.NamespaceStatus
     package struct NamespaceStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 789) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 807) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Active, or Terminating while it is being emptied.
@@ -3409,7 +3409,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.Node
     package struct Node: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 790) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 808) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -3433,7 +3433,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.NodeAddress
     package struct NodeAddress: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 791) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 809) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Hostname, InternalIP, ExternalIP, InternalDNS or ExternalDNS.
@@ -3452,7 +3452,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.NodeAffinity
     package struct NodeAffinity: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 792) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 810) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// What must hold when the pod is placed. Later changes to the node do not evict the pod.
@@ -3471,7 +3471,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.NodeAllocatableResourceClaimStatus
     package struct NodeAllocatableResourceClaimStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 793) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 811) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The name of the claim.
@@ -3495,7 +3495,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.NodeCondition
     package struct NodeCondition: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 794) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 812) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// What the condition is about. There is at most one condition of each type.
@@ -3534,7 +3534,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.NodeConfigSource
     package struct NodeConfigSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 795) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 813) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// No longer used.
@@ -3548,7 +3548,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.NodeConfigStatus
     package struct NodeConfigStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 796) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 814) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// No longer used.
@@ -3577,7 +3577,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.NodeDaemonEndpoints
     package struct NodeDaemonEndpoints: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 797) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 815) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The port of the kubelet.
@@ -3591,7 +3591,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.NodeFeatures
     package struct NodeFeatures: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 798) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 816) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Whether it knows the pod's supplementalGroupsPolicy.
@@ -3605,7 +3605,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.NodeList
     package struct NodeList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 799) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 817) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -3624,7 +3624,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.NodeProxyOptions
     package struct NodeProxyOptions: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 800) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 818) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The path on the node's kubelet that is asked for.
@@ -3638,7 +3638,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.NodeRuntimeHandler
     package struct NodeRuntimeHandler: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 801) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 819) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The handler's name; empty for the default one.
@@ -3657,7 +3657,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.NodeRuntimeHandlerFeatures
     package struct NodeRuntimeHandlerFeatures: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 802) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 820) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Whether it can mount trees read-only as a whole.
@@ -3676,7 +3676,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.NodeSelector
     package struct NodeSelector: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 803) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 821) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The terms.
@@ -3690,7 +3690,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.NodeSelectorRequirement
     package struct NodeSelectorRequirement: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 804) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 822) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The label's key, or the field's name.
@@ -3714,7 +3714,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.NodeSelectorTerm
     package struct NodeSelectorTerm: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 805) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 823) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Requirements on labels.
@@ -3733,7 +3733,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.NodeSpec
     package struct NodeSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 806) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 824) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The network that the node's pods get addresses from.
@@ -3777,7 +3777,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.NodeStatus
     package struct NodeStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 807) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 825) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The node's resources in all.
@@ -3856,7 +3856,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.NodeSwapStatus
     package struct NodeSwapStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 808) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 826) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Its size in bytes.
@@ -3870,7 +3870,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.NodeSystemInfo
     package struct NodeSystemInfo: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 809) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 827) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The machine's identifier from /etc/machine-id.
@@ -3934,7 +3934,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ObjectFieldSelector
     package struct ObjectFieldSelector: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 810) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 828) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version in which the field is named; v1 by default.
@@ -3953,7 +3953,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ObjectReference
     package struct ObjectReference: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 811) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 829) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's kind.
@@ -3997,7 +3997,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PersistentVolume
     package struct PersistentVolume: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 812) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 830) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -4021,7 +4021,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PersistentVolumeClaim
     package struct PersistentVolumeClaim: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 813) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 831) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -4045,7 +4045,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PersistentVolumeClaimCondition
     package struct PersistentVolumeClaimCondition: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 814) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 832) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// What the condition is about. There is at most one condition of each type.
@@ -4084,7 +4084,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PersistentVolumeClaimList
     package struct PersistentVolumeClaimList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 815) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 833) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -4103,7 +4103,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PersistentVolumeClaimSpec
     package struct PersistentVolumeClaimSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 816) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 834) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// How the volume is mounted: ReadWriteOnce (by one node), ReadOnlyMany, ReadWriteMany or ReadWriteOncePod (by
@@ -4158,7 +4158,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PersistentVolumeClaimStatus
     package struct PersistentVolumeClaimStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 817) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 835) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Pending, Bound, or Lost when the volume is gone.
@@ -4207,7 +4207,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PersistentVolumeClaimTemplate
     package struct PersistentVolumeClaimTemplate: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 818) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 836) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Labels and annotations of the claims.
@@ -4226,7 +4226,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PersistentVolumeClaimVolumeSource
     package struct PersistentVolumeClaimVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 819) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 837) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The claim, in the pod's namespace.
@@ -4245,7 +4245,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PersistentVolumeList
     package struct PersistentVolumeList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 820) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 838) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -4264,7 +4264,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PersistentVolumeSource
     package struct PersistentVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 821) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 839) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// A disk of Google Compute Engine. Deprecated: use a CSI driver.
@@ -4383,7 +4383,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PersistentVolumeSpec
     package struct PersistentVolumeSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 822) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 840) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// How large the volume is.
@@ -4443,7 +4443,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PersistentVolumeStatus
     package struct PersistentVolumeStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 823) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 841) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Pending, Available, Bound, Released (its claim is gone) or Failed.
@@ -4472,7 +4472,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PhotonPersistentDiskVolumeSource
     package struct PhotonPersistentDiskVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 824) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 842) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The identifier of the disk.
@@ -4492,7 +4492,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.Pod
     package struct Pod: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 825) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 843) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -4516,7 +4516,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PodAffinity
     package struct PodAffinity: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 826) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 844) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// What must hold when the pod is placed. Later changes do not evict the pod.
@@ -4535,7 +4535,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PodAffinityTerm
     package struct PodAffinityTerm: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 827) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 845) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The other pods, by their labels. None when not set.
@@ -4574,7 +4574,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PodAntiAffinity
     package struct PodAntiAffinity: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 828) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 846) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// What must not be near when the pod is placed. Later changes do not evict the pod.
@@ -4593,7 +4593,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PodAttachOptions
     package struct PodAttachOptions: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 829) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 847) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Whether what the client sends goes to the container's standard input. The default is false.
@@ -4628,7 +4628,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PodCertificateProjection
     package struct PodCertificateProjection: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 830) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 848) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The signer that is asked for the certificate.
@@ -4672,7 +4672,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PodCondition
     package struct PodCondition: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 831) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 849) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// What the condition is about. There is at most one condition of each type.
@@ -4716,7 +4716,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PodDNSConfig
     package struct PodDNSConfig: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 832) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 850) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Servers to ask, after those that dnsPolicy gives. At most 3 in all.
@@ -4740,7 +4740,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PodDNSConfigOption
     package struct PodDNSConfigOption: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 833) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 851) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The option's name, such as ndots.
@@ -4759,7 +4759,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PodExecOptions
     package struct PodExecOptions: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 834) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 852) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Whether what the client sends goes to the command's standard input. The default is false.
@@ -4798,7 +4798,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PodExtendedResourceClaimStatus
     package struct PodExtendedResourceClaimStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 835) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 853) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The claim's request for each container and resource.
@@ -4817,7 +4817,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PodIP
     package struct PodIP: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 836) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 854) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The address.
@@ -4831,7 +4831,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PodList
     package struct PodList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 837) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 855) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -4848,7 +4848,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.PodLogOptions
     package struct PodLogOptions: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 838) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 856) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var container: String {
@@ -4897,7 +4897,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PodOS
     package struct PodOS: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 839) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 857) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// linux or windows.
@@ -4911,7 +4911,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PodPortForwardOptions
     package struct PodPortForwardOptions: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 840) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 858) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The ports, needed where forwarding runs over WebSockets.
@@ -4925,7 +4925,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PodProxyOptions
     package struct PodProxyOptions: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 841) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 859) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The path in the pod that is asked for.
@@ -4939,7 +4939,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PodReadinessGate
     package struct PodReadinessGate: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 842) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 860) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The type of the condition, which somebody outside the pod sets to True.
@@ -4953,7 +4953,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PodResourceClaim
     package struct PodResourceClaim: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 843) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 861) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// A name for it within the pod. A DNS label.
@@ -4977,7 +4977,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PodResourceClaimStatus
     package struct PodResourceClaimStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 844) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 862) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Its name within the pod.
@@ -4996,7 +4996,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PodSchedulingGate
     package struct PodSchedulingGate: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 845) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 863) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Its name. Who set it takes it off.
@@ -5010,7 +5010,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PodSchedulingGroup
     package struct PodSchedulingGroup: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 846) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 864) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The name of a PodGroup in the pod's namespace.
@@ -5024,7 +5024,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PodSecurityContext
     package struct PodSecurityContext: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 847) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 865) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The SELinux label of all containers. The runtime chooses one when not set.
@@ -5097,7 +5097,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.PodSignature
     package struct PodSignature: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 848) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 866) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var podController: MetaV1.OwnerReference? {
@@ -5110,7 +5110,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PodSpec
     package struct PodSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 849) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 867) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The volumes that containers can mount.
@@ -5334,7 +5334,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PodStatus
     package struct PodStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 850) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 868) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Pending, Running, Succeeded (all containers ended well), Failed or Unknown.
@@ -5447,7 +5447,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.PodStatusResult
     package struct PodStatusResult: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 851) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 869) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -5466,7 +5466,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PodTemplate
     package struct PodTemplate: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 852) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 870) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -5485,7 +5485,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PodTemplateList
     package struct PodTemplateList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 853) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 871) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -5504,7 +5504,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PodTemplateSpec
     package struct PodTemplateSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 854) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 872) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Labels and annotations of the pods.
@@ -5523,7 +5523,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PortStatus
     package struct PortStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 855) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 873) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The number of the port.
@@ -5547,7 +5547,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PortworxVolumeSource
     package struct PortworxVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 856) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 874) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The identifier of the volume.
@@ -5570,7 +5570,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.Preconditions
     package struct Preconditions: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 857) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 875) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var uid: String? {
@@ -5581,7 +5581,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.PreferAvoidPodsEntry
     package struct PreferAvoidPodsEntry: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 858) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 876) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var podSignature: CoreV1.PodSignature {
@@ -5606,7 +5606,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.PreferredSchedulingTerm
     package struct PreferredSchedulingTerm: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 859) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 877) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// How much the wish counts, 1 to 100.
@@ -5625,7 +5625,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.Probe
     package struct Probe: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 860) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 878) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The check. Just one member is set.
@@ -5669,7 +5669,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ProbeHandler
     package struct ProbeHandler: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 861) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 879) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Run a command in the container. It succeeds with exit status 0.
@@ -5698,7 +5698,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ProjectedVolumeSource
     package struct ProjectedVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 862) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 880) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The sources. No two may write to the same path.
@@ -5718,7 +5718,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.QuobyteVolumeSource
     package struct QuobyteVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 863) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 881) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The addresses of the registry, as HOST:PORT, parted by commas.
@@ -5757,7 +5757,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.RBDPersistentVolumeSource
     package struct RBDPersistentVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 864) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 882) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The addresses of Ceph's monitors.
@@ -5807,7 +5807,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.RBDVolumeSource
     package struct RBDVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 865) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 883) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The addresses of Ceph's monitors.
@@ -5855,7 +5855,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.RangeAllocation
     package struct RangeAllocation: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 866) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 884) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -5877,7 +5877,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ReplicationController
     package struct ReplicationController: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 867) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 885) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -5901,7 +5901,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ReplicationControllerCondition
     package struct ReplicationControllerCondition: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 868) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 886) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// What the condition is about. There is at most one condition of each type.
@@ -5935,7 +5935,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ReplicationControllerList
     package struct ReplicationControllerList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 869) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 887) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -5954,7 +5954,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ReplicationControllerSpec
     package struct ReplicationControllerSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 870) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 888) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// How many pods are wanted. 1 by default.
@@ -5984,7 +5984,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ReplicationControllerStatus
     package struct ReplicationControllerStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 871) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 889) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Pods that the selector matches.
@@ -6023,7 +6023,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ResourceClaim
     package struct ResourceClaim: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 872) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 890) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The claim's name in the pod's resourceClaims.
@@ -6042,7 +6042,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ResourceFieldSelector
     package struct ResourceFieldSelector: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 873) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 891) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The container. In a volume it must be set; for a variable it is the container itself by default.
@@ -6066,7 +6066,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ResourceHealth
     package struct ResourceHealth: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 874) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 892) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The identifier of the device.
@@ -6090,7 +6090,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ResourceQuota
     package struct ResourceQuota: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 875) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 893) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -6114,7 +6114,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ResourceQuotaList
     package struct ResourceQuotaList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 876) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 894) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -6133,7 +6133,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ResourceQuotaSpec
     package struct ResourceQuotaSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 877) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 895) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The limits, by resource or by number of objects, such as requests.cpu or count/deployments.apps.
@@ -6158,7 +6158,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ResourceQuotaStatus
     package struct ResourceQuotaStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 878) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 896) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The limits in force.
@@ -6177,7 +6177,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ResourceRequirements
     package struct ResourceRequirements: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 879) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 897) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The most that the container may use, by resource. Beyond it, CPU is throttled, and for memory a process is
@@ -6202,7 +6202,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ResourceStatus
     package struct ResourceStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 880) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 898) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The resource or claim.
@@ -6221,7 +6221,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.SELinuxOptions
     package struct SELinuxOptions: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 881) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 899) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// This part of the label.
@@ -6250,7 +6250,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ScaleIOPersistentVolumeSource
     package struct ScaleIOPersistentVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 882) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 900) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The address of the gateway.
@@ -6309,7 +6309,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ScaleIOVolumeSource
     package struct ScaleIOVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 883) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 901) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The address of the gateway.
@@ -6368,7 +6368,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ScopeSelector
     package struct ScopeSelector: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 884) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 902) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The requirements.
@@ -6382,7 +6382,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ScopedResourceSelectorRequirement
     package struct ScopedResourceSelectorRequirement: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 885) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 903) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The scope.
@@ -6406,7 +6406,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.SeccompProfile
     package struct SeccompProfile: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 886) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 904) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// RuntimeDefault is the runtime's own profile, Localhost a file of the node, Unconfined no limit.
@@ -6426,7 +6426,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.Secret
     package struct Secret: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 887) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 905) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -6461,7 +6461,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.SecretEnvSource
     package struct SecretEnvSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 888) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 906) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Which object of the pod's namespace is meant.
@@ -6480,7 +6480,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.SecretKeySelector
     package struct SecretKeySelector: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 889) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 907) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Which object of the pod's namespace is meant.
@@ -6504,7 +6504,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.SecretList
     package struct SecretList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 890) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 908) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -6523,7 +6523,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.SecretProjection
     package struct SecretProjection: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 891) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 909) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Which object of the pod's namespace is meant.
@@ -6547,7 +6547,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.SecretReference
     package struct SecretReference: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 892) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 910) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The Secret's name.
@@ -6566,7 +6566,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.SecretVolumeSource
     package struct SecretVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 893) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 911) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The Secret, in the pod's namespace.
@@ -6596,7 +6596,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.SecurityContext
     package struct SecurityContext: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 894) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 912) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Changes to the Linux capabilities that the runtime gives.
@@ -6664,7 +6664,7 @@ extension CoreV1 {
 
     /// k8s.io.api.core.v1.SerializedReference
     package struct SerializedReference: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 895) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 913) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var reference: CoreV1.ObjectReference {
@@ -6677,7 +6677,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.Service
     package struct Service: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 896) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 914) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -6701,7 +6701,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ServiceAccount
     package struct ServiceAccount: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 897) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 915) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -6731,7 +6731,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ServiceAccountList
     package struct ServiceAccountList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 898) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 916) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -6750,7 +6750,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ServiceAccountTokenProjection
     package struct ServiceAccountTokenProjection: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 899) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 917) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Who the token is for. The API server by default.
@@ -6774,7 +6774,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ServiceList
     package struct ServiceList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 900) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 918) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -6793,7 +6793,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ServicePort
     package struct ServicePort: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 901) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 919) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The port's name, unique within the Service. It can be left out when there is just one.
@@ -6833,7 +6833,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ServiceProxyOptions
     package struct ServiceProxyOptions: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 902) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 920) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The path below the service that is asked for; one of its endpoints answers.
@@ -6847,7 +6847,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ServiceSpec
     package struct ServiceSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 903) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 921) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The ports of the Service.
@@ -6960,7 +6960,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.ServiceStatus
     package struct ServiceStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 904) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 922) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The state of the load balancer.
@@ -6979,7 +6979,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.SessionAffinityConfig
     package struct SessionAffinityConfig: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 905) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 923) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// For the affinity ClientIP.
@@ -6993,7 +6993,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.SleepAction
     package struct SleepAction: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 906) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 924) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// How many seconds.
@@ -7007,7 +7007,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.StorageOSPersistentVolumeSource
     package struct StorageOSPersistentVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 907) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 925) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The name of the volume.
@@ -7042,7 +7042,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.StorageOSVolumeSource
     package struct StorageOSVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 908) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 926) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The name of the volume.
@@ -7077,7 +7077,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.Sysctl
     package struct Sysctl: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 909) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 927) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The setting's name, such as net.ipv4.ip_local_port_range.
@@ -7096,7 +7096,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.TCPSocketAction
     package struct TCPSocketAction: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 910) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 928) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The port: a number, or the name of a port of the container.
@@ -7115,7 +7115,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.Taint
     package struct Taint: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 911) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 929) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The taint's key.
@@ -7144,7 +7144,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.Toleration
     package struct Toleration: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 912) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 930) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The taint's key. Empty, with operator Exists, tolerates every taint.
@@ -7178,7 +7178,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.TopologySelectorLabelRequirement
     package struct TopologySelectorLabelRequirement: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 913) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 931) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The label's key.
@@ -7197,7 +7197,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.TopologySelectorTerm
     package struct TopologySelectorTerm: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 914) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 932) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The requirements.
@@ -7211,7 +7211,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.TopologySpreadConstraint
     package struct TopologySpreadConstraint: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 915) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 933) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// By how many pods places may differ. At least 1.
@@ -7261,7 +7261,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.TypedLocalObjectReference
     package struct TypedLocalObjectReference: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 916) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 934) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's group. The core group when not set.
@@ -7285,7 +7285,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.TypedObjectReference
     package struct TypedObjectReference: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 917) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 935) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's group. The core group when not set.
@@ -7314,7 +7314,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.Volume
     package struct Volume: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 918) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 936) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The volume's name, unique within the pod. A DNS label.
@@ -7333,7 +7333,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.VolumeDevice
     package struct VolumeDevice: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 919) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 937) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The claim's volume in the pod.
@@ -7352,7 +7352,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.VolumeMount
     package struct VolumeMount: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 920) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 938) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The volume's name.
@@ -7397,7 +7397,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.VolumeMountStatus
     package struct VolumeMountStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 921) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 939) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The volume's name.
@@ -7431,7 +7431,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.VolumeNodeAffinity
     package struct VolumeNodeAffinity: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 922) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 940) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// What the node's labels must be.
@@ -7445,7 +7445,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.VolumeProjection
     package struct VolumeProjection: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 923) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 941) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Entries of a Secret.
@@ -7484,7 +7484,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.VolumeResourceRequirements
     package struct VolumeResourceRequirements: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 924) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 942) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The most that the volume may hold, by resource.
@@ -7503,7 +7503,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.VolumeSource
     package struct VolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 925) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 943) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// A file or directory of the node.
@@ -7662,7 +7662,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.VolumeStatus
     package struct VolumeStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 926) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 944) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Set for an image volume.
@@ -7676,7 +7676,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.VsphereVirtualDiskVolumeSource
     package struct VsphereVirtualDiskVolumeSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 927) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 945) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The path of the disk.
@@ -7706,7 +7706,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.WeightedPodAffinityTerm
     package struct WeightedPodAffinityTerm: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 928) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 946) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// How much the wish counts, 1 to 100.
@@ -7725,7 +7725,7 @@ extension CoreV1 {
     ///
     /// k8s.io.api.core.v1.WindowsSecurityContextOptions
     package struct WindowsSecurityContextOptions: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 929) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 947) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The name of the credential specification to use.

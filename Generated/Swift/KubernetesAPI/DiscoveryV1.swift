@@ -16,7 +16,7 @@ extension DiscoveryV1 {
     ///
     /// k8s.io.api.discovery.v1.Endpoint
     package struct Endpoint: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1061) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1076) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The endpoint's addresses; they are taken for the same. Only the first is used.
@@ -65,7 +65,7 @@ extension DiscoveryV1 {
     ///
     /// k8s.io.api.discovery.v1.EndpointConditions
     package struct EndpointConditions: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1062) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1077) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Whether it can take traffic. Not so while it ends, unless the Service publishes addresses that are not
@@ -90,7 +90,7 @@ extension DiscoveryV1 {
     ///
     /// k8s.io.api.discovery.v1.EndpointHints
     package struct EndpointHints: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1063) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1078) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The zones.
@@ -109,7 +109,7 @@ extension DiscoveryV1 {
     ///
     /// k8s.io.api.discovery.v1.EndpointPort
     package struct EndpointPort: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1064) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1079) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The port's name. It is that of the Service's port.
@@ -138,7 +138,7 @@ extension DiscoveryV1 {
     ///
     /// k8s.io.api.discovery.v1.EndpointSlice
     package struct EndpointSlice: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1065) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1080) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -167,7 +167,7 @@ extension DiscoveryV1 {
     ///
     /// k8s.io.api.discovery.v1.EndpointSliceList
     package struct EndpointSliceList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1066) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1081) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -186,7 +186,7 @@ extension DiscoveryV1 {
     ///
     /// k8s.io.api.discovery.v1.ForNode
     package struct ForNode: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1067) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1082) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The node's name.
@@ -200,7 +200,7 @@ extension DiscoveryV1 {
     ///
     /// k8s.io.api.discovery.v1.ForZone
     package struct ForZone: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1068) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1083) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The zone's name.

@@ -9,7 +9,7 @@ extension EventsV1 {
     ///
     /// k8s.io.api.events.v1.Event
     package struct Event: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1069) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1084) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -93,7 +93,7 @@ extension EventsV1 {
     ///
     /// k8s.io.api.events.v1.EventList
     package struct EventList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1070) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1085) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -112,7 +112,7 @@ extension EventsV1 {
     ///
     /// k8s.io.api.events.v1.EventSeries
     package struct EventSeries: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1071) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1086) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// How many times it has happened.

@@ -42,7 +42,7 @@ extension FlowControlV1 {
     ///
     /// k8s.io.api.flowcontrol.v1.ExemptPriorityLevelConfiguration
     package struct ExemptPriorityLevelConfiguration: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1072) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1087) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// How large the level's share of the server is, against those of the others. 0 by default.
@@ -61,7 +61,7 @@ extension FlowControlV1 {
     ///
     /// k8s.io.api.flowcontrol.v1.FlowDistinguisherMethod
     package struct FlowDistinguisherMethod: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1073) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1088) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// ByUser or ByNamespace.
@@ -75,7 +75,7 @@ extension FlowControlV1 {
     ///
     /// k8s.io.api.flowcontrol.v1.FlowSchema
     package struct FlowSchema: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1074) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1089) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -99,7 +99,7 @@ extension FlowControlV1 {
     ///
     /// k8s.io.api.flowcontrol.v1.FlowSchemaCondition
     package struct FlowSchemaCondition: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1075) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1090) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// What the condition is about. There is at most one condition of each type.
@@ -133,7 +133,7 @@ extension FlowControlV1 {
     ///
     /// k8s.io.api.flowcontrol.v1.FlowSchemaList
     package struct FlowSchemaList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1076) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1091) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -152,7 +152,7 @@ extension FlowControlV1 {
     ///
     /// k8s.io.api.flowcontrol.v1.FlowSchemaSpec
     package struct FlowSchemaSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1077) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1092) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The priority level.
@@ -181,7 +181,7 @@ extension FlowControlV1 {
     ///
     /// k8s.io.api.flowcontrol.v1.FlowSchemaStatus
     package struct FlowSchemaStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1078) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1093) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The latest observations of the object's state, one of each type.
@@ -195,7 +195,7 @@ extension FlowControlV1 {
     ///
     /// k8s.io.api.flowcontrol.v1.GroupSubject
     package struct GroupSubject: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1079) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1094) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The group's name. * means all.
@@ -209,7 +209,7 @@ extension FlowControlV1 {
     ///
     /// k8s.io.api.flowcontrol.v1.LimitResponse
     package struct LimitResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1080) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1095) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Queue lets them wait, Reject refuses them.
@@ -228,7 +228,7 @@ extension FlowControlV1 {
     ///
     /// k8s.io.api.flowcontrol.v1.LimitedPriorityLevelConfiguration
     package struct LimitedPriorityLevelConfiguration: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1081) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1096) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// How large the level's share of the server is, against those of the others. 30 by default.
@@ -257,7 +257,7 @@ extension FlowControlV1 {
     ///
     /// k8s.io.api.flowcontrol.v1.NonResourcePolicyRule
     package struct NonResourcePolicyRule: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1082) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1097) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The methods in small letters. * means all.
@@ -276,7 +276,7 @@ extension FlowControlV1 {
     ///
     /// k8s.io.api.flowcontrol.v1.PolicyRulesWithSubjects
     package struct PolicyRulesWithSubjects: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1083) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1098) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The users. One must fit.
@@ -300,7 +300,7 @@ extension FlowControlV1 {
     ///
     /// k8s.io.api.flowcontrol.v1.PriorityLevelConfiguration
     package struct PriorityLevelConfiguration: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1084) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1099) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -324,7 +324,7 @@ extension FlowControlV1 {
     ///
     /// k8s.io.api.flowcontrol.v1.PriorityLevelConfigurationCondition
     package struct PriorityLevelConfigurationCondition: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1085) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1100) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// What the condition is about. There is at most one condition of each type.
@@ -358,7 +358,7 @@ extension FlowControlV1 {
     ///
     /// k8s.io.api.flowcontrol.v1.PriorityLevelConfigurationList
     package struct PriorityLevelConfigurationList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1086) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1101) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -377,7 +377,7 @@ extension FlowControlV1 {
     ///
     /// k8s.io.api.flowcontrol.v1.PriorityLevelConfigurationReference
     package struct PriorityLevelConfigurationReference: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1087) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1102) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The level's name.
@@ -391,7 +391,7 @@ extension FlowControlV1 {
     ///
     /// k8s.io.api.flowcontrol.v1.PriorityLevelConfigurationSpec
     package struct PriorityLevelConfigurationSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1088) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1103) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Limited, or Exempt for requests that are never held up.
@@ -415,7 +415,7 @@ extension FlowControlV1 {
     ///
     /// k8s.io.api.flowcontrol.v1.PriorityLevelConfigurationStatus
     package struct PriorityLevelConfigurationStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1089) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1104) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The latest observations of the object's state, one of each type.
@@ -429,7 +429,7 @@ extension FlowControlV1 {
     ///
     /// k8s.io.api.flowcontrol.v1.QueuingConfiguration
     package struct QueuingConfiguration: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1090) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1105) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// How many queues there are. 64 by default.
@@ -453,7 +453,7 @@ extension FlowControlV1 {
     ///
     /// k8s.io.api.flowcontrol.v1.ResourcePolicyRule
     package struct ResourcePolicyRule: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1091) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1106) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The verbs, such as get. * means all.
@@ -487,7 +487,7 @@ extension FlowControlV1 {
     ///
     /// k8s.io.api.flowcontrol.v1.ServiceAccountSubject
     package struct ServiceAccountSubject: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1092) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1107) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The account's namespace.
@@ -506,7 +506,7 @@ extension FlowControlV1 {
     ///
     /// k8s.io.api.flowcontrol.v1.Subject
     package struct Subject: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1093) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1108) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// User, Group or ServiceAccount.
@@ -535,7 +535,7 @@ extension FlowControlV1 {
     ///
     /// k8s.io.api.flowcontrol.v1.UserSubject
     package struct UserSubject: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1094) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1109) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The user's name. * means all.

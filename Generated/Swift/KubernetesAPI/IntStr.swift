@@ -9,7 +9,7 @@ extension IntStr {
     ///
     /// k8s.io.apimachinery.pkg.util.intstr.IntOrString
     package struct IntOrString: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 686) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 704) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var type: Int64 {

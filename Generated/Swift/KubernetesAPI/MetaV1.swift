@@ -113,7 +113,7 @@ extension MetaV1 {
     ///
     /// k8s.io.apimachinery.pkg.apis.meta.v1.APIGroup
     package struct APIGroup: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 552) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 570) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The group's name, such as apps.
@@ -142,7 +142,7 @@ extension MetaV1 {
     ///
     /// k8s.io.apimachinery.pkg.apis.meta.v1.APIGroupList
     package struct APIGroupList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 553) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 571) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The groups.
@@ -156,7 +156,7 @@ extension MetaV1 {
     ///
     /// k8s.io.apimachinery.pkg.apis.meta.v1.APIResource
     package struct APIResource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 554) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 572) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The plural name, as in paths. Subresources follow a slash: pods/log.
@@ -215,7 +215,7 @@ extension MetaV1 {
     ///
     /// k8s.io.apimachinery.pkg.apis.meta.v1.APIResourceList
     package struct APIResourceList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 555) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 573) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The group and version, such as apps/v1.
@@ -234,7 +234,7 @@ extension MetaV1 {
     ///
     /// k8s.io.apimachinery.pkg.apis.meta.v1.APIVersions
     package struct APIVersions: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 556) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 574) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The versions on offer.
@@ -251,7 +251,7 @@ extension MetaV1 {
 
     /// k8s.io.apimachinery.pkg.apis.meta.v1.ApplyOptions
     package struct ApplyOptions: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 557) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 575) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var dryRun: [String] {
@@ -272,7 +272,7 @@ extension MetaV1 {
     ///
     /// k8s.io.apimachinery.pkg.apis.meta.v1.Condition
     package struct Condition: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 558) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 576) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// What the condition is about. There is at most one condition of each type.
@@ -310,7 +310,7 @@ extension MetaV1 {
 
     /// k8s.io.apimachinery.pkg.apis.meta.v1.CreateOptions
     package struct CreateOptions: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 559) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 577) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var dryRun: [String] {
@@ -331,7 +331,7 @@ extension MetaV1 {
     ///
     /// k8s.io.apimachinery.pkg.apis.meta.v1.DeleteOptions
     package struct DeleteOptions: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 560) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 578) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// How many seconds the object is given to end in an orderly way. 0 means at once; the kind's own default
@@ -374,7 +374,7 @@ extension MetaV1 {
     ///
     /// k8s.io.apimachinery.pkg.apis.meta.v1.Duration
     package struct Duration: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 561) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 579) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var duration: Int64 {
@@ -387,7 +387,7 @@ extension MetaV1 {
     ///
     /// k8s.io.apimachinery.pkg.apis.meta.v1.FieldSelectorRequirement
     package struct FieldSelectorRequirement: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 562) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 580) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The field, such as metadata.name.
@@ -412,7 +412,7 @@ extension MetaV1 {
     ///
     /// k8s.io.apimachinery.pkg.apis.meta.v1.FieldsV1
     package struct FieldsV1: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 563) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 581) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var raw: [UInt8] {
@@ -423,7 +423,7 @@ extension MetaV1 {
 
     /// k8s.io.apimachinery.pkg.apis.meta.v1.GetOptions
     package struct GetOptions: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 564) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 582) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var resourceVersion: String {
@@ -434,7 +434,7 @@ extension MetaV1 {
 
     /// k8s.io.apimachinery.pkg.apis.meta.v1.GroupKind
     package struct GroupKind: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 565) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 583) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var group: String {
@@ -449,7 +449,7 @@ extension MetaV1 {
 
     /// k8s.io.apimachinery.pkg.apis.meta.v1.GroupResource
     package struct GroupResource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 566) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 584) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var group: String {
@@ -464,7 +464,7 @@ extension MetaV1 {
 
     /// k8s.io.apimachinery.pkg.apis.meta.v1.GroupVersion
     package struct GroupVersion: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 567) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 585) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var group: String {
@@ -481,7 +481,7 @@ extension MetaV1 {
     ///
     /// k8s.io.apimachinery.pkg.apis.meta.v1.GroupVersionForDiscovery
     package struct GroupVersionForDiscovery: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 568) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 586) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The group and version, such as apps/v1.
@@ -498,7 +498,7 @@ extension MetaV1 {
 
     /// k8s.io.apimachinery.pkg.apis.meta.v1.GroupVersionKind
     package struct GroupVersionKind: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 569) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 587) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var group: String {
@@ -517,7 +517,7 @@ extension MetaV1 {
 
     /// k8s.io.apimachinery.pkg.apis.meta.v1.GroupVersionResource
     package struct GroupVersionResource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 570) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 588) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var group: String {
@@ -539,7 +539,7 @@ extension MetaV1 {
     ///
     /// k8s.io.apimachinery.pkg.apis.meta.v1.LabelSelector
     package struct LabelSelector: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 571) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 589) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Labels that must be there with just these values.
@@ -558,7 +558,7 @@ extension MetaV1 {
     ///
     /// k8s.io.apimachinery.pkg.apis.meta.v1.LabelSelectorRequirement
     package struct LabelSelectorRequirement: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 572) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 590) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The label's key.
@@ -580,7 +580,7 @@ extension MetaV1 {
 
     /// k8s.io.apimachinery.pkg.apis.meta.v1.List
     package struct List: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 573) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 591) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -599,7 +599,7 @@ extension MetaV1 {
     ///
     /// k8s.io.apimachinery.pkg.apis.meta.v1.ListMeta
     package struct ListMeta: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 574) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 592) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// No longer set.
@@ -631,7 +631,7 @@ extension MetaV1 {
 
     /// k8s.io.apimachinery.pkg.apis.meta.v1.ListOptions
     package struct ListOptions: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 575) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 593) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var labelSelector: String {
@@ -685,7 +685,7 @@ extension MetaV1 {
     ///
     /// k8s.io.apimachinery.pkg.apis.meta.v1.ManagedFieldsEntry
     package struct ManagedFieldsEntry: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 576) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 594) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Who set the fields.
@@ -729,7 +729,7 @@ extension MetaV1 {
     ///
     /// k8s.io.apimachinery.pkg.apis.meta.v1.MicroTime
     package struct MicroTime: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 577) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 595) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var seconds: Int64 {
@@ -746,7 +746,7 @@ extension MetaV1 {
     ///
     /// k8s.io.apimachinery.pkg.apis.meta.v1.ObjectMeta
     package struct ObjectMeta: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 578) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 596) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, unique among those of its kind in the namespace. It cannot be changed.
@@ -833,7 +833,7 @@ extension MetaV1 {
     ///
     /// k8s.io.apimachinery.pkg.apis.meta.v1.OwnerReference
     package struct OwnerReference: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 579) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 597) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The owner's kind.
@@ -870,7 +870,7 @@ extension MetaV1 {
 
     /// k8s.io.apimachinery.pkg.apis.meta.v1.PartialObjectMetadata
     package struct PartialObjectMetadata: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 580) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 598) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -884,7 +884,7 @@ extension MetaV1 {
     ///
     /// k8s.io.apimachinery.pkg.apis.meta.v1.PartialObjectMetadataList
     package struct PartialObjectMetadataList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 581) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 599) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -903,14 +903,14 @@ extension MetaV1 {
     ///
     /// k8s.io.apimachinery.pkg.apis.meta.v1.Patch
     package struct Patch: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 582) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 600) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }
 
     /// k8s.io.apimachinery.pkg.apis.meta.v1.PatchOptions
     package struct PatchOptions: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 583) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 601) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var dryRun: [String] {
@@ -935,7 +935,7 @@ extension MetaV1 {
     ///
     /// k8s.io.apimachinery.pkg.apis.meta.v1.Preconditions
     package struct Preconditions: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 584) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 602) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The identifier that the object must have.
@@ -952,7 +952,7 @@ extension MetaV1 {
 
     /// k8s.io.apimachinery.pkg.apis.meta.v1.RootPaths
     package struct RootPaths: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 585) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 603) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var paths: [String] {
@@ -965,7 +965,7 @@ extension MetaV1 {
     ///
     /// k8s.io.apimachinery.pkg.apis.meta.v1.ServerAddressByClientCIDR
     package struct ServerAddressByClientCIDR: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 586) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 604) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The network, in CIDR form.
@@ -984,7 +984,7 @@ extension MetaV1 {
     ///
     /// k8s.io.apimachinery.pkg.apis.meta.v1.ShardInfo
     package struct ShardInfo: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 587) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 605) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The `shardSelector` of the request.
@@ -998,7 +998,7 @@ extension MetaV1 {
     ///
     /// k8s.io.apimachinery.pkg.apis.meta.v1.Status
     package struct Status: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 588) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 606) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, where there is one.
@@ -1037,7 +1037,7 @@ extension MetaV1 {
     ///
     /// k8s.io.apimachinery.pkg.apis.meta.v1.StatusCause
     package struct StatusCause: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 589) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 607) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The cause, in one word, for programs.
@@ -1061,7 +1061,7 @@ extension MetaV1 {
     ///
     /// k8s.io.apimachinery.pkg.apis.meta.v1.StatusDetails
     package struct StatusDetails: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 590) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 608) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The name of the object.
@@ -1098,7 +1098,7 @@ extension MetaV1 {
 
     /// k8s.io.apimachinery.pkg.apis.meta.v1.TableOptions
     package struct TableOptions: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 591) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 609) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var includeObject: MetaV1.IncludeObjectPolicy {
@@ -1111,7 +1111,7 @@ extension MetaV1 {
     ///
     /// k8s.io.apimachinery.pkg.apis.meta.v1.Time
     package struct Time: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 592) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 610) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var seconds: Int64 {
@@ -1126,7 +1126,7 @@ extension MetaV1 {
 
     /// k8s.io.apimachinery.pkg.apis.meta.v1.Timestamp
     package struct Timestamp: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 593) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 611) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var seconds: Int64 {
@@ -1141,7 +1141,7 @@ extension MetaV1 {
 
     /// k8s.io.apimachinery.pkg.apis.meta.v1.TypeMeta
     package struct TypeMeta: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 594) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 612) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var kind: String {
@@ -1156,7 +1156,7 @@ extension MetaV1 {
 
     /// k8s.io.apimachinery.pkg.apis.meta.v1.UpdateOptions
     package struct UpdateOptions: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 595) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 613) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var dryRun: [String] {
@@ -1177,7 +1177,7 @@ extension MetaV1 {
     ///
     /// k8s.io.apimachinery.pkg.apis.meta.v1.Verbs
     package struct Verbs: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 596) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 614) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var items: [String] {
@@ -1190,7 +1190,7 @@ extension MetaV1 {
     ///
     /// k8s.io.apimachinery.pkg.apis.meta.v1.WatchEvent
     package struct WatchEvent: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 597) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 615) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// What happened: ADDED, MODIFIED, DELETED, BOOKMARK or ERROR.

@@ -9,7 +9,7 @@ extension MetaV1beta1 {
     ///
     /// k8s.io.apimachinery.pkg.apis.meta.v1beta1.PartialObjectMetadataList
     package struct PartialObjectMetadataList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1095) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1110) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The objects of the list.

@@ -9,7 +9,7 @@ extension MetricsV1beta1 {
     ///
     /// k8s.io.metrics.pkg.apis.metrics.v1beta1.ContainerMetrics
     package struct ContainerMetrics: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1096) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1111) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The container's name.
@@ -28,7 +28,7 @@ extension MetricsV1beta1 {
     ///
     /// k8s.io.metrics.pkg.apis.metrics.v1beta1.NodeMetrics
     package struct NodeMetrics: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1097) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1112) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -57,7 +57,7 @@ extension MetricsV1beta1 {
     ///
     /// k8s.io.metrics.pkg.apis.metrics.v1beta1.NodeMetricsList
     package struct NodeMetricsList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1098) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1113) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -76,7 +76,7 @@ extension MetricsV1beta1 {
     ///
     /// k8s.io.metrics.pkg.apis.metrics.v1beta1.PodMetrics
     package struct PodMetrics: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1099) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1114) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -105,7 +105,7 @@ extension MetricsV1beta1 {
     ///
     /// k8s.io.metrics.pkg.apis.metrics.v1beta1.PodMetricsList
     package struct PodMetricsList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1100) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1115) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.

@@ -26,7 +26,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.HTTPIngressPath
     package struct HTTPIngressPath: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1101) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1116) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The path. It begins with a slash.
@@ -51,7 +51,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.HTTPIngressRuleValue
     package struct HTTPIngressRuleValue: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1102) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1117) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The paths. The longest that fits counts.
@@ -65,7 +65,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.IPAddress
     package struct IPAddress: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1103) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1118) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -84,7 +84,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.IPAddressList
     package struct IPAddressList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1104) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1119) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -103,7 +103,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.IPAddressSpec
     package struct IPAddressSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1105) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1120) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object that holds the address. It cannot be changed.
@@ -117,7 +117,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.IPBlock
     package struct IPBlock: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1106) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1121) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The range, in CIDR form.
@@ -136,7 +136,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.Ingress
     package struct Ingress: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1107) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1122) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -160,7 +160,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.IngressBackend
     package struct IngressBackend: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1108) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1123) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Any object of the same namespace that the controller knows.
@@ -179,7 +179,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.IngressClass
     package struct IngressClass: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1109) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1124) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -198,7 +198,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.IngressClassList
     package struct IngressClassList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1110) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1125) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -217,7 +217,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.IngressClassParametersReference
     package struct IngressClassParametersReference: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1111) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1126) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's group. The core group when not set.
@@ -251,7 +251,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.IngressClassSpec
     package struct IngressClassSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1112) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1127) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The name of the controller, such as example.com/ingress. It cannot be changed.
@@ -270,7 +270,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.IngressList
     package struct IngressList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1113) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1128) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -289,7 +289,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.IngressLoadBalancerIngress
     package struct IngressLoadBalancerIngress: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1114) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1129) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The address, where the load balancer has one.
@@ -313,7 +313,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.IngressLoadBalancerStatus
     package struct IngressLoadBalancerStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1115) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1130) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The ways to it.
@@ -327,7 +327,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.IngressPortStatus
     package struct IngressPortStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1116) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1131) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The number of the port.
@@ -351,7 +351,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.IngressRule
     package struct IngressRule: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1117) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1132) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The host's name; *. at its beginning stands for one label. All hosts when not set.
@@ -370,7 +370,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.IngressRuleValue
     package struct IngressRuleValue: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1118) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1133) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// By path.
@@ -384,7 +384,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.IngressServiceBackend
     package struct IngressServiceBackend: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1119) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1134) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The Service's name.
@@ -403,7 +403,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.IngressSpec
     package struct IngressSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1120) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1135) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Where requests go that no rule fits.
@@ -432,7 +432,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.IngressStatus
     package struct IngressStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1121) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1136) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The ways from outside.
@@ -446,7 +446,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.IngressTLS
     package struct IngressTLS: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1122) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1137) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The names that the certificate is for.
@@ -465,7 +465,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.NetworkPolicy
     package struct NetworkPolicy: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1123) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1138) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -484,7 +484,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.NetworkPolicyEgressRule
     package struct NetworkPolicyEgressRule: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1124) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1139) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The ports of the others. All when empty.
@@ -503,7 +503,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.NetworkPolicyIngressRule
     package struct NetworkPolicyIngressRule: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1125) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1140) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The ports of the selected pods. All when empty.
@@ -522,7 +522,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.NetworkPolicyList
     package struct NetworkPolicyList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1126) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1141) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -541,7 +541,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.NetworkPolicyPeer
     package struct NetworkPolicyPeer: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1127) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1142) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Pods, by their labels, in the same namespace or in those of namespaceSelector.
@@ -565,7 +565,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.NetworkPolicyPort
     package struct NetworkPolicyPort: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1128) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1143) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// TCP, the default, UDP or SCTP.
@@ -589,7 +589,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.NetworkPolicySpec
     package struct NetworkPolicySpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1129) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1144) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The pods, by their labels. An empty selector means all of the namespace.
@@ -618,7 +618,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.ParentReference
     package struct ParentReference: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1130) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1145) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The holder's API group.
@@ -647,7 +647,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.ServiceBackendPort
     package struct ServiceBackendPort: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1131) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1146) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The port's name.
@@ -666,7 +666,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.ServiceCIDR
     package struct ServiceCIDR: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1132) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1147) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -690,7 +690,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.ServiceCIDRList
     package struct ServiceCIDRList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1133) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1148) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -709,7 +709,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.ServiceCIDRSpec
     package struct ServiceCIDRSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1134) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1149) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// One CIDR, or one of each IP family. An entry cannot be changed.
@@ -723,7 +723,7 @@ extension NetworkingV1 {
     ///
     /// k8s.io.api.networking.v1.ServiceCIDRStatus
     package struct ServiceCIDRStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1135) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1150) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The condition Ready is false while a deleted range waits for its addresses to be released.

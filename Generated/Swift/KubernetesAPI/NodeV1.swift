@@ -9,7 +9,7 @@ extension NodeV1 {
     ///
     /// k8s.io.api.node.v1.Overhead
     package struct Overhead: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1136) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1151) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The resources.
@@ -23,7 +23,7 @@ extension NodeV1 {
     ///
     /// k8s.io.api.node.v1.RuntimeClass
     package struct RuntimeClass: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1137) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1152) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -52,7 +52,7 @@ extension NodeV1 {
     ///
     /// k8s.io.api.node.v1.RuntimeClassList
     package struct RuntimeClassList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1138) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1153) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -71,7 +71,7 @@ extension NodeV1 {
     ///
     /// k8s.io.api.node.v1.Scheduling
     package struct Scheduling: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1139) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1154) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Labels of the nodes. They are added to those that the pod demands.

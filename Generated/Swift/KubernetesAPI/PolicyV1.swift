@@ -17,7 +17,7 @@ extension PolicyV1 {
     ///
     /// k8s.io.api.policy.v1.Eviction
     package struct Eviction: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1140) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1155) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -36,7 +36,7 @@ extension PolicyV1 {
     ///
     /// k8s.io.api.policy.v1.PodDisruptionBudget
     package struct PodDisruptionBudget: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1141) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1156) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -60,7 +60,7 @@ extension PolicyV1 {
     ///
     /// k8s.io.api.policy.v1.PodDisruptionBudgetList
     package struct PodDisruptionBudgetList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1142) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1157) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -79,7 +79,7 @@ extension PolicyV1 {
     ///
     /// k8s.io.api.policy.v1.PodDisruptionBudgetSpec
     package struct PodDisruptionBudgetSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1143) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1158) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// How many of the pods must stay healthy: a number, or a percentage. Not along with maxUnavailable.
@@ -109,7 +109,7 @@ extension PolicyV1 {
     ///
     /// k8s.io.api.policy.v1.PodDisruptionBudgetStatus
     package struct PodDisruptionBudgetStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1144) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1159) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The latest metadata.generation that the controller has acted on.

@@ -9,7 +9,7 @@ extension RBACV1 {
     ///
     /// k8s.io.api.rbac.v1.AggregationRule
     package struct AggregationRule: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1145) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1160) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The other roles, by their labels. Those that any selector fits are taken.
@@ -23,7 +23,7 @@ extension RBACV1 {
     ///
     /// k8s.io.api.rbac.v1.ClusterRole
     package struct ClusterRole: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1146) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1161) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -47,7 +47,7 @@ extension RBACV1 {
     ///
     /// k8s.io.api.rbac.v1.ClusterRoleBinding
     package struct ClusterRoleBinding: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1147) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1162) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -71,7 +71,7 @@ extension RBACV1 {
     ///
     /// k8s.io.api.rbac.v1.ClusterRoleBindingList
     package struct ClusterRoleBindingList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1148) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1163) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -90,7 +90,7 @@ extension RBACV1 {
     ///
     /// k8s.io.api.rbac.v1.ClusterRoleList
     package struct ClusterRoleList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1149) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1164) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -109,7 +109,7 @@ extension RBACV1 {
     ///
     /// k8s.io.api.rbac.v1.PolicyRule
     package struct PolicyRule: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1150) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1165) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// What may be done, such as get or delete. * means everything.
@@ -143,7 +143,7 @@ extension RBACV1 {
     ///
     /// k8s.io.api.rbac.v1.Role
     package struct Role: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1151) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1166) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -162,7 +162,7 @@ extension RBACV1 {
     ///
     /// k8s.io.api.rbac.v1.RoleBinding
     package struct RoleBinding: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1152) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1167) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -186,7 +186,7 @@ extension RBACV1 {
     ///
     /// k8s.io.api.rbac.v1.RoleBindingList
     package struct RoleBindingList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1153) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1168) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -205,7 +205,7 @@ extension RBACV1 {
     ///
     /// k8s.io.api.rbac.v1.RoleList
     package struct RoleList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1154) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1169) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -224,7 +224,7 @@ extension RBACV1 {
     ///
     /// k8s.io.api.rbac.v1.RoleRef
     package struct RoleRef: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1155) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1170) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The role's group, rbac.authorization.k8s.io.
@@ -248,7 +248,7 @@ extension RBACV1 {
     ///
     /// k8s.io.api.rbac.v1.Subject
     package struct Subject: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1156) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1171) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// User, Group or ServiceAccount.

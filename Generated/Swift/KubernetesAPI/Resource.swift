@@ -9,7 +9,7 @@ extension Resource {
     ///
     /// k8s.io.apimachinery.pkg.api.resource.Quantity
     package struct Quantity: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 687) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 705) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var string: String {
@@ -20,7 +20,7 @@ extension Resource {
 
     /// k8s.io.apimachinery.pkg.api.resource.QuantityValue
     package struct QuantityValue: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 688) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 706) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var string: String {

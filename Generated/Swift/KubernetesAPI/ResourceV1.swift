@@ -42,7 +42,7 @@ extension ResourceV1 {
     ///
     /// k8s.io.api.resource.v1.AllocatedDeviceStatus
     package struct AllocatedDeviceStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1157) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1172) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The name of the device's driver.
@@ -86,7 +86,7 @@ extension ResourceV1 {
     ///
     /// k8s.io.api.resource.v1.AllocationResult
     package struct AllocationResult: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1158) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1173) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The devices and their configuration.
@@ -110,7 +110,7 @@ extension ResourceV1 {
     ///
     /// k8s.io.api.resource.v1.CELDeviceSelector
     package struct CELDeviceSelector: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1159) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1174) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// True of a fitting `device`, which has a `driver`, and `attributes` and `capacity` by domain and name.
@@ -124,7 +124,7 @@ extension ResourceV1 {
     ///
     /// k8s.io.api.resource.v1.CapacityRequestPolicy
     package struct CapacityRequestPolicy: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1160) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1175) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The amount for a request that names none.
@@ -148,7 +148,7 @@ extension ResourceV1 {
     ///
     /// k8s.io.api.resource.v1.CapacityRequestPolicyRange
     package struct CapacityRequestPolicyRange: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1161) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1176) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The smallest amount. Smaller requests are raised to it.
@@ -172,7 +172,7 @@ extension ResourceV1 {
     ///
     /// k8s.io.api.resource.v1.CapacityRequirements
     package struct CapacityRequirements: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1162) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1177) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The amounts, by the capacity's name. They are taken from a shared device; any other device must have at
@@ -187,7 +187,7 @@ extension ResourceV1 {
     ///
     /// k8s.io.api.resource.v1.Counter
     package struct Counter: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1163) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1178) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The amount.
@@ -201,7 +201,7 @@ extension ResourceV1 {
     ///
     /// k8s.io.api.resource.v1.CounterSet
     package struct CounterSet: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1164) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1179) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// A DNS label that is unique in the pool.
@@ -220,7 +220,7 @@ extension ResourceV1 {
     ///
     /// k8s.io.api.resource.v1.Device
     package struct Device: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1165) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1180) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// A DNS label that is unique in the pool.
@@ -294,7 +294,7 @@ extension ResourceV1 {
     ///
     /// k8s.io.api.resource.v1.DeviceAllocationConfiguration
     package struct DeviceAllocationConfiguration: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1166) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1181) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// FromClass or FromClaim.
@@ -318,7 +318,7 @@ extension ResourceV1 {
     ///
     /// k8s.io.api.resource.v1.DeviceAllocationResult
     package struct DeviceAllocationResult: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1167) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1182) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// One entry for each device.
@@ -337,7 +337,7 @@ extension ResourceV1 {
     ///
     /// k8s.io.api.resource.v1.DeviceAttribute
     package struct DeviceAttribute: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1168) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1183) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// A number.
@@ -386,7 +386,7 @@ extension ResourceV1 {
     ///
     /// k8s.io.api.resource.v1.DeviceCapacity
     package struct DeviceCapacity: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1169) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1184) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The amount.
@@ -405,7 +405,7 @@ extension ResourceV1 {
     ///
     /// k8s.io.api.resource.v1.DeviceClaim
     package struct DeviceClaim: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1170) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1185) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The requests, all of which must be met.
@@ -429,7 +429,7 @@ extension ResourceV1 {
     ///
     /// k8s.io.api.resource.v1.DeviceClaimConfiguration
     package struct DeviceClaimConfiguration: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1171) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1186) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The names of the requests that it applies to. All when empty.
@@ -448,7 +448,7 @@ extension ResourceV1 {
     ///
     /// k8s.io.api.resource.v1.DeviceClass
     package struct DeviceClass: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1172) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1187) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -467,7 +467,7 @@ extension ResourceV1 {
     ///
     /// k8s.io.api.resource.v1.DeviceClassConfiguration
     package struct DeviceClassConfiguration: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1173) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1188) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The configuration itself.
@@ -481,7 +481,7 @@ extension ResourceV1 {
     ///
     /// k8s.io.api.resource.v1.DeviceClassList
     package struct DeviceClassList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1174) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1189) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -500,7 +500,7 @@ extension ResourceV1 {
     ///
     /// k8s.io.api.resource.v1.DeviceClassSpec
     package struct DeviceClassSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1175) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1190) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Selectors that a device must all meet.
@@ -525,7 +525,7 @@ extension ResourceV1 {
     ///
     /// k8s.io.api.resource.v1.DeviceConfiguration
     package struct DeviceConfiguration: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1176) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1191) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Parameters in the driver's own form.
@@ -539,7 +539,7 @@ extension ResourceV1 {
     ///
     /// k8s.io.api.resource.v1.DeviceConstraint
     package struct DeviceConstraint: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1177) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1192) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The names of the requests that it applies to. All when empty.
@@ -563,7 +563,7 @@ extension ResourceV1 {
     ///
     /// k8s.io.api.resource.v1.DeviceCounterConsumption
     package struct DeviceCounterConsumption: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1178) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1193) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The name of the set.
@@ -582,7 +582,7 @@ extension ResourceV1 {
     ///
     /// k8s.io.api.resource.v1.DeviceRequest
     package struct DeviceRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1179) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1194) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// A DNS label by which containers, constraints and configuration refer to the request.
@@ -606,7 +606,7 @@ extension ResourceV1 {
     ///
     /// k8s.io.api.resource.v1.DeviceRequestAllocationResult
     package struct DeviceRequestAllocationResult: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1180) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1195) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The name of the request.
@@ -665,7 +665,7 @@ extension ResourceV1 {
     ///
     /// k8s.io.api.resource.v1.DeviceSelector
     package struct DeviceSelector: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1181) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1196) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The condition in CEL.
@@ -679,7 +679,7 @@ extension ResourceV1 {
     ///
     /// k8s.io.api.resource.v1.DeviceSubRequest
     package struct DeviceSubRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1182) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1197) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// A DNS label. Constraints and configuration refer to the alternative as `REQUEST/NAME`.
@@ -723,7 +723,7 @@ extension ResourceV1 {
     ///
     /// k8s.io.api.resource.v1.DeviceTaint
     package struct DeviceTaint: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1183) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1198) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The key, in the form of a label's.
@@ -752,7 +752,7 @@ extension ResourceV1 {
     ///
     /// k8s.io.api.resource.v1.DeviceToleration
     package struct DeviceToleration: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1184) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1199) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The taint's key. An empty key with the operator Exists matches all.
@@ -786,7 +786,7 @@ extension ResourceV1 {
     ///
     /// k8s.io.api.resource.v1.ExactDeviceRequest
     package struct ExactDeviceRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1185) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1200) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The DeviceClass.
@@ -830,7 +830,7 @@ extension ResourceV1 {
     ///
     /// k8s.io.api.resource.v1.NetworkDeviceData
     package struct NetworkDeviceData: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1186) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1201) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The name of the interface.
@@ -854,7 +854,7 @@ extension ResourceV1 {
     ///
     /// k8s.io.api.resource.v1.NodeAllocatableResourceMapping
     package struct NodeAllocatableResourceMapping: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1187) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1202) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The capacity whose consumed amount is counted. Devices are counted when it is not set.
@@ -873,7 +873,7 @@ extension ResourceV1 {
     ///
     /// k8s.io.api.resource.v1.OpaqueDeviceConfiguration
     package struct OpaqueDeviceConfiguration: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1188) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1203) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The driver that they are for.
@@ -892,7 +892,7 @@ extension ResourceV1 {
     ///
     /// k8s.io.api.resource.v1.ResourceClaim
     package struct ResourceClaim: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1189) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1204) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -916,7 +916,7 @@ extension ResourceV1 {
     ///
     /// k8s.io.api.resource.v1.ResourceClaimConsumerReference
     package struct ResourceClaimConsumerReference: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1190) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1205) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Its API group; empty for the core group.
@@ -945,7 +945,7 @@ extension ResourceV1 {
     ///
     /// k8s.io.api.resource.v1.ResourceClaimList
     package struct ResourceClaimList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1191) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1206) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -964,7 +964,7 @@ extension ResourceV1 {
     ///
     /// k8s.io.api.resource.v1.ResourceClaimSpec
     package struct ResourceClaimSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1192) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1207) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The devices.
@@ -978,7 +978,7 @@ extension ResourceV1 {
     ///
     /// k8s.io.api.resource.v1.ResourceClaimStatus
     package struct ResourceClaimStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1193) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1208) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Set once devices have been allocated.
@@ -1002,7 +1002,7 @@ extension ResourceV1 {
     ///
     /// k8s.io.api.resource.v1.ResourceClaimTemplate
     package struct ResourceClaimTemplate: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1194) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1209) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -1021,7 +1021,7 @@ extension ResourceV1 {
     ///
     /// k8s.io.api.resource.v1.ResourceClaimTemplateList
     package struct ResourceClaimTemplateList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1195) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1210) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -1040,7 +1040,7 @@ extension ResourceV1 {
     ///
     /// k8s.io.api.resource.v1.ResourceClaimTemplateSpec
     package struct ResourceClaimTemplateSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1196) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1211) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Their labels and annotations.
@@ -1059,7 +1059,7 @@ extension ResourceV1 {
     ///
     /// k8s.io.api.resource.v1.ResourcePool
     package struct ResourcePool: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1197) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1212) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// DNS names parted by slashes; often the name of a node. It cannot be changed.
@@ -1083,7 +1083,7 @@ extension ResourceV1 {
     ///
     /// k8s.io.api.resource.v1.ResourceSlice
     package struct ResourceSlice: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1198) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1213) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -1102,7 +1102,7 @@ extension ResourceV1 {
     ///
     /// k8s.io.api.resource.v1.ResourceSliceList
     package struct ResourceSliceList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1199) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1214) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -1121,7 +1121,7 @@ extension ResourceV1 {
     ///
     /// k8s.io.api.resource.v1.ResourceSliceSpec
     package struct ResourceSliceSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1200) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1215) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The name of the driver. It cannot be changed.

@@ -9,7 +9,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.AllocatedDeviceStatus
     package struct AllocatedDeviceStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1201) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1216) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The name of the device's driver.
@@ -53,7 +53,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.AllocationResult
     package struct AllocationResult: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1202) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1217) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The devices and their configuration.
@@ -77,7 +77,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.BasicDevice
     package struct BasicDevice: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1203) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1218) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The attributes, by name. At most 32, with the capacities.
@@ -146,7 +146,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.CELDeviceSelector
     package struct CELDeviceSelector: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1204) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1219) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// True of a fitting `device`, which has a `driver`, and `attributes` and `capacity` by domain and name.
@@ -160,7 +160,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.CapacityRequestPolicy
     package struct CapacityRequestPolicy: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1205) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1220) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The amount for a request that names none.
@@ -184,7 +184,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.CapacityRequestPolicyRange
     package struct CapacityRequestPolicyRange: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1206) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1221) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The smallest amount. Smaller requests are raised to it.
@@ -208,7 +208,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.CapacityRequirements
     package struct CapacityRequirements: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1207) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1222) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The amounts, by the capacity's name. They are taken from a shared device; any other device must have at
@@ -223,7 +223,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.Counter
     package struct Counter: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1208) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1223) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The amount.
@@ -237,7 +237,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.CounterSet
     package struct CounterSet: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1209) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1224) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// A DNS label that is unique in the pool.
@@ -256,7 +256,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.Device
     package struct Device: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1210) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1225) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// A DNS label that is unique in the pool.
@@ -275,7 +275,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.DeviceAllocationConfiguration
     package struct DeviceAllocationConfiguration: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1211) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1226) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// FromClass or FromClaim.
@@ -299,7 +299,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.DeviceAllocationResult
     package struct DeviceAllocationResult: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1212) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1227) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// One entry for each device.
@@ -318,7 +318,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.DeviceAttribute
     package struct DeviceAttribute: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1213) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1228) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// A number.
@@ -367,7 +367,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.DeviceCapacity
     package struct DeviceCapacity: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1214) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1229) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The amount.
@@ -386,7 +386,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.DeviceClaim
     package struct DeviceClaim: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1215) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1230) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The requests, all of which must be met.
@@ -410,7 +410,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.DeviceClaimConfiguration
     package struct DeviceClaimConfiguration: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1216) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1231) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The names of the requests that it applies to. All when empty.
@@ -429,7 +429,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.DeviceClass
     package struct DeviceClass: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1217) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1232) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -448,7 +448,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.DeviceClassConfiguration
     package struct DeviceClassConfiguration: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1218) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1233) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The configuration itself.
@@ -462,7 +462,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.DeviceClassList
     package struct DeviceClassList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1219) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1234) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -481,7 +481,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.DeviceClassSpec
     package struct DeviceClassSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1220) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1235) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Selectors that a device must all meet.
@@ -506,7 +506,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.DeviceConfiguration
     package struct DeviceConfiguration: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1221) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1236) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Parameters in the driver's own form.
@@ -520,7 +520,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.DeviceConstraint
     package struct DeviceConstraint: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1222) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1237) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The names of the requests that it applies to. All when empty.
@@ -544,7 +544,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.DeviceCounterConsumption
     package struct DeviceCounterConsumption: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1223) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1238) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The name of the set.
@@ -563,7 +563,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.DeviceRequest
     package struct DeviceRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1224) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1239) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// A DNS label by which containers, constraints and configuration refer to the request.
@@ -617,7 +617,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.DeviceRequestAllocationResult
     package struct DeviceRequestAllocationResult: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1225) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1240) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The name of the request.
@@ -676,7 +676,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.DeviceSelector
     package struct DeviceSelector: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1226) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1241) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The condition in CEL.
@@ -690,7 +690,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.DeviceSubRequest
     package struct DeviceSubRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1227) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1242) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// A DNS label. Constraints and configuration refer to the alternative as `REQUEST/NAME`.
@@ -734,7 +734,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.DeviceTaint
     package struct DeviceTaint: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1228) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1243) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The key, in the form of a label's.
@@ -763,7 +763,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.DeviceToleration
     package struct DeviceToleration: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1229) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1244) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The taint's key. An empty key with the operator Exists matches all.
@@ -797,7 +797,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.NetworkDeviceData
     package struct NetworkDeviceData: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1230) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1245) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The name of the interface.
@@ -821,7 +821,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.NodeAllocatableResourceMapping
     package struct NodeAllocatableResourceMapping: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1231) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1246) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The capacity whose consumed amount is counted. Devices are counted when it is not set.
@@ -840,7 +840,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.OpaqueDeviceConfiguration
     package struct OpaqueDeviceConfiguration: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1232) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1247) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The driver that they are for.
@@ -859,7 +859,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.ResourceClaim
     package struct ResourceClaim: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1233) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1248) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -883,7 +883,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.ResourceClaimConsumerReference
     package struct ResourceClaimConsumerReference: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1234) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1249) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Its API group; empty for the core group.
@@ -912,7 +912,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.ResourceClaimList
     package struct ResourceClaimList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1235) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1250) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -931,7 +931,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.ResourceClaimSpec
     package struct ResourceClaimSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1236) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1251) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The devices.
@@ -945,7 +945,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.ResourceClaimStatus
     package struct ResourceClaimStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1237) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1252) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Set once devices have been allocated.
@@ -969,7 +969,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.ResourceClaimTemplate
     package struct ResourceClaimTemplate: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1238) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1253) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -988,7 +988,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.ResourceClaimTemplateList
     package struct ResourceClaimTemplateList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1239) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1254) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -1007,7 +1007,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.ResourceClaimTemplateSpec
     package struct ResourceClaimTemplateSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1240) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1255) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Their labels and annotations.
@@ -1026,7 +1026,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.ResourcePool
     package struct ResourcePool: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1241) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1256) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// DNS names parted by slashes; often the name of a node. It cannot be changed.
@@ -1050,7 +1050,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.ResourceSlice
     package struct ResourceSlice: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1242) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1257) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -1069,7 +1069,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.ResourceSliceList
     package struct ResourceSliceList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1243) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1258) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -1088,7 +1088,7 @@ extension ResourceV1beta1 {
     ///
     /// k8s.io.api.resource.v1beta1.ResourceSliceSpec
     package struct ResourceSliceSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1244) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1259) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The name of the driver. It cannot be changed.

@@ -9,7 +9,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.AllocatedDeviceStatus
     package struct AllocatedDeviceStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1245) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1260) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The name of the device's driver.
@@ -53,7 +53,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.AllocationResult
     package struct AllocationResult: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1246) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1261) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The devices and their configuration.
@@ -77,7 +77,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.CELDeviceSelector
     package struct CELDeviceSelector: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1247) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1262) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// True of a fitting `device`, which has a `driver`, and `attributes` and `capacity` by domain and name.
@@ -91,7 +91,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.CapacityRequestPolicy
     package struct CapacityRequestPolicy: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1248) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1263) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The amount for a request that names none.
@@ -115,7 +115,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.CapacityRequestPolicyRange
     package struct CapacityRequestPolicyRange: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1249) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1264) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The smallest amount. Smaller requests are raised to it.
@@ -139,7 +139,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.CapacityRequirements
     package struct CapacityRequirements: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1250) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1265) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The amounts, by the capacity's name. They are taken from a shared device; any other device must have at
@@ -154,7 +154,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.Counter
     package struct Counter: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1251) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1266) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The amount.
@@ -168,7 +168,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.CounterSet
     package struct CounterSet: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1252) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1267) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// A DNS label that is unique in the pool.
@@ -187,7 +187,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.Device
     package struct Device: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1253) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1268) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// A DNS label that is unique in the pool.
@@ -261,7 +261,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.DeviceAllocationConfiguration
     package struct DeviceAllocationConfiguration: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1254) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1269) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// FromClass or FromClaim.
@@ -285,7 +285,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.DeviceAllocationResult
     package struct DeviceAllocationResult: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1255) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1270) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// One entry for each device.
@@ -304,7 +304,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.DeviceAttribute
     package struct DeviceAttribute: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1256) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1271) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// A number.
@@ -353,7 +353,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.DeviceCapacity
     package struct DeviceCapacity: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1257) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1272) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The amount.
@@ -372,7 +372,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.DeviceClaim
     package struct DeviceClaim: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1258) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1273) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The requests, all of which must be met.
@@ -396,7 +396,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.DeviceClaimConfiguration
     package struct DeviceClaimConfiguration: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1259) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1274) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The names of the requests that it applies to. All when empty.
@@ -415,7 +415,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.DeviceClass
     package struct DeviceClass: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1260) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1275) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -434,7 +434,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.DeviceClassConfiguration
     package struct DeviceClassConfiguration: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1261) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1276) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The configuration itself.
@@ -448,7 +448,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.DeviceClassList
     package struct DeviceClassList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1262) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1277) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -467,7 +467,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.DeviceClassSpec
     package struct DeviceClassSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1263) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1278) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Selectors that a device must all meet.
@@ -492,7 +492,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.DeviceConfiguration
     package struct DeviceConfiguration: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1264) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1279) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Parameters in the driver's own form.
@@ -506,7 +506,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.DeviceConstraint
     package struct DeviceConstraint: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1265) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1280) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The names of the requests that it applies to. All when empty.
@@ -530,7 +530,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.DeviceCounterConsumption
     package struct DeviceCounterConsumption: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1266) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1281) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The name of the set.
@@ -549,7 +549,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.DeviceRequest
     package struct DeviceRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1267) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1282) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// A DNS label by which containers, constraints and configuration refer to the request.
@@ -573,7 +573,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.DeviceRequestAllocationResult
     package struct DeviceRequestAllocationResult: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1268) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1283) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The name of the request.
@@ -632,7 +632,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.DeviceSelector
     package struct DeviceSelector: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1269) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1284) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The condition in CEL.
@@ -646,7 +646,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.DeviceSubRequest
     package struct DeviceSubRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1270) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1285) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// A DNS label. Constraints and configuration refer to the alternative as `REQUEST/NAME`.
@@ -690,7 +690,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.DeviceTaint
     package struct DeviceTaint: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1271) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1286) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The key, in the form of a label's.
@@ -719,7 +719,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.DeviceTaintRule
     package struct DeviceTaintRule: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1272) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1287) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -743,7 +743,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.DeviceTaintRuleList
     package struct DeviceTaintRuleList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1273) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1288) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -762,7 +762,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.DeviceTaintRuleSpec
     package struct DeviceTaintRuleSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1274) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1289) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The devices to taint. An empty selector matches all, and a missing one none.
@@ -781,7 +781,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.DeviceTaintRuleStatus
     package struct DeviceTaintRuleStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1275) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1290) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The condition EvictionInProgress is true while pods remain to be evicted.
@@ -795,7 +795,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.DeviceTaintSelector
     package struct DeviceTaintSelector: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1276) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1291) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The name of the driver.
@@ -819,7 +819,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.DeviceToleration
     package struct DeviceToleration: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1277) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1292) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The taint's key. An empty key with the operator Exists matches all.
@@ -853,7 +853,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.ExactDeviceRequest
     package struct ExactDeviceRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1278) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1293) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The DeviceClass.
@@ -897,7 +897,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.NetworkDeviceData
     package struct NetworkDeviceData: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1279) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1294) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The name of the interface.
@@ -921,7 +921,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.NodeAllocatableResourceMapping
     package struct NodeAllocatableResourceMapping: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1280) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1295) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The capacity whose consumed amount is counted. Devices are counted when it is not set.
@@ -940,7 +940,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.OpaqueDeviceConfiguration
     package struct OpaqueDeviceConfiguration: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1281) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1296) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The driver that they are for.
@@ -959,7 +959,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.ResourceClaim
     package struct ResourceClaim: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1282) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1297) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -983,7 +983,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.ResourceClaimConsumerReference
     package struct ResourceClaimConsumerReference: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1283) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1298) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Its API group; empty for the core group.
@@ -1012,7 +1012,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.ResourceClaimList
     package struct ResourceClaimList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1284) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1299) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -1031,7 +1031,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.ResourceClaimSpec
     package struct ResourceClaimSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1285) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1300) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The devices.
@@ -1045,7 +1045,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.ResourceClaimStatus
     package struct ResourceClaimStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1286) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1301) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Set once devices have been allocated.
@@ -1069,7 +1069,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.ResourceClaimTemplate
     package struct ResourceClaimTemplate: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1287) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1302) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -1088,7 +1088,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.ResourceClaimTemplateList
     package struct ResourceClaimTemplateList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1288) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1303) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -1107,7 +1107,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.ResourceClaimTemplateSpec
     package struct ResourceClaimTemplateSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1289) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1304) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Their labels and annotations.
@@ -1126,7 +1126,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.ResourcePool
     package struct ResourcePool: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1290) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1305) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// DNS names parted by slashes; often the name of a node. It cannot be changed.
@@ -1150,7 +1150,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.ResourceSlice
     package struct ResourceSlice: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1291) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1306) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -1169,7 +1169,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.ResourceSliceList
     package struct ResourceSliceList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1292) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1307) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -1188,7 +1188,7 @@ extension ResourceV1beta2 {
     ///
     /// k8s.io.api.resource.v1beta2.ResourceSliceSpec
     package struct ResourceSliceSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1293) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1308) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The name of the driver. It cannot be changed.

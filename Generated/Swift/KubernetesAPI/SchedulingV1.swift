@@ -9,7 +9,7 @@ extension SchedulingV1 {
     ///
     /// k8s.io.api.scheduling.v1.PriorityClass
     package struct PriorityClass: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1294) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1309) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -43,7 +43,7 @@ extension SchedulingV1 {
     ///
     /// k8s.io.api.scheduling.v1.PriorityClassList
     package struct PriorityClassList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1295) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1310) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.

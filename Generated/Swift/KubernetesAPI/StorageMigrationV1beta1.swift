@@ -10,7 +10,7 @@ extension StorageMigrationV1beta1 {
     ///
     /// k8s.io.api.storagemigration.v1beta1.StorageVersionMigration
     package struct StorageVersionMigration: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1319) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1332) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -34,7 +34,7 @@ extension StorageMigrationV1beta1 {
     ///
     /// k8s.io.api.storagemigration.v1beta1.StorageVersionMigrationList
     package struct StorageVersionMigrationList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1320) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1333) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -53,7 +53,7 @@ extension StorageMigrationV1beta1 {
     ///
     /// k8s.io.api.storagemigration.v1beta1.StorageVersionMigrationSpec
     package struct StorageVersionMigrationSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1321) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1334) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The resource to migrate. It cannot be changed.
@@ -67,7 +67,7 @@ extension StorageMigrationV1beta1 {
     ///
     /// k8s.io.api.storagemigration.v1beta1.StorageVersionMigrationStatus
     package struct StorageVersionMigrationStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1322) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1335) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The conditions Running, Succeeded and Failed.

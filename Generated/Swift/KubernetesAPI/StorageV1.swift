@@ -34,7 +34,7 @@ extension StorageV1 {
     ///
     /// k8s.io.api.storage.v1.CSIDriver
     package struct CSIDriver: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1296) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1311) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -53,7 +53,7 @@ extension StorageV1 {
     ///
     /// k8s.io.api.storage.v1.CSIDriverList
     package struct CSIDriverList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1297) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1312) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -72,7 +72,7 @@ extension StorageV1 {
     ///
     /// k8s.io.api.storage.v1.CSIDriverSpec
     package struct CSIDriverSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1298) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1313) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Whether volumes must be attached to a node before use. true by default. It cannot be changed.
@@ -138,7 +138,7 @@ extension StorageV1 {
     ///
     /// k8s.io.api.storage.v1.CSINode
     package struct CSINode: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1299) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1314) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -157,7 +157,7 @@ extension StorageV1 {
     ///
     /// k8s.io.api.storage.v1.CSINodeDriver
     package struct CSINodeDriver: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1300) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1315) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The driver's name.
@@ -186,7 +186,7 @@ extension StorageV1 {
     ///
     /// k8s.io.api.storage.v1.CSINodeList
     package struct CSINodeList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1301) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1316) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -205,7 +205,7 @@ extension StorageV1 {
     ///
     /// k8s.io.api.storage.v1.CSINodeSpec
     package struct CSINodeSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1302) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1317) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The drivers.
@@ -219,7 +219,7 @@ extension StorageV1 {
     ///
     /// k8s.io.api.storage.v1.CSIStorageCapacity
     package struct CSIStorageCapacity: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1303) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1318) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -253,7 +253,7 @@ extension StorageV1 {
     ///
     /// k8s.io.api.storage.v1.CSIStorageCapacityList
     package struct CSIStorageCapacityList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1304) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1319) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -272,7 +272,7 @@ extension StorageV1 {
     ///
     /// k8s.io.api.storage.v1.StorageClass
     package struct StorageClass: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1305) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1320) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -322,7 +322,7 @@ extension StorageV1 {
     ///
     /// k8s.io.api.storage.v1.StorageClassList
     package struct StorageClassList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1306) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1321) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -341,7 +341,7 @@ extension StorageV1 {
     ///
     /// k8s.io.api.storage.v1.TokenRequest
     package struct TokenRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1307) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1322) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Who the token is for. The API server when empty.
@@ -360,7 +360,7 @@ extension StorageV1 {
     ///
     /// k8s.io.api.storage.v1.VolumeAttachment
     package struct VolumeAttachment: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1308) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1323) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -384,7 +384,7 @@ extension StorageV1 {
     ///
     /// k8s.io.api.storage.v1.VolumeAttachmentList
     package struct VolumeAttachmentList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1309) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1324) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -403,7 +403,7 @@ extension StorageV1 {
     ///
     /// k8s.io.api.storage.v1.VolumeAttachmentSource
     package struct VolumeAttachmentSource: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1310) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1325) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The name of a PersistentVolume.
@@ -422,7 +422,7 @@ extension StorageV1 {
     ///
     /// k8s.io.api.storage.v1.VolumeAttachmentSpec
     package struct VolumeAttachmentSpec: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1311) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1326) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The driver that does it.
@@ -446,7 +446,7 @@ extension StorageV1 {
     ///
     /// k8s.io.api.storage.v1.VolumeAttachmentStatus
     package struct VolumeAttachmentStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1312) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1327) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Whether the volume is attached.
@@ -475,7 +475,7 @@ extension StorageV1 {
     ///
     /// k8s.io.api.storage.v1.VolumeAttributesClass
     package struct VolumeAttributesClass: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1313) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1328) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The object's name, namespace, labels, annotations and what the server keeps about it.
@@ -500,7 +500,7 @@ extension StorageV1 {
     ///
     /// k8s.io.api.storage.v1.VolumeAttributesClassList
     package struct VolumeAttributesClassList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1314) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1329) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The version of the list, and where a further page of it begins.
@@ -519,7 +519,7 @@ extension StorageV1 {
     ///
     /// k8s.io.api.storage.v1.VolumeError
     package struct VolumeError: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1315) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1330) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// When it did.
@@ -543,7 +543,7 @@ extension StorageV1 {
     ///
     /// k8s.io.api.storage.v1.VolumeNodeResources
     package struct VolumeNodeResources: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1316) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1331) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// The number. No limit when not set.

@@ -7,7 +7,7 @@ package enum Unstructured {}
 extension Unstructured {
     /// martlet.unstructured.Object
     package struct Object: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1323) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1336) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ObjectMeta {
@@ -31,7 +31,7 @@ extension Unstructured {
 
     /// martlet.unstructured.ObjectList
     package struct ObjectList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1324) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1337) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var metadata: MetaV1.ListMeta {

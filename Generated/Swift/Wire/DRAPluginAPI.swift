@@ -1,12 +1,12 @@
 // Made by protoc-gen-martlet from kubelet/dra.proto. Do not edit.
 
-/// The messages of k8s.io.kubelet.pkg.apis.dra.v1beta1.
+/// The messages of k8s.io.kubelet.pkg.apis.dra.v1.
 package enum DRAPluginAPI {}
 
 extension DRAPluginAPI {
     /// A ResourceClaim; the driver reads its allocation from the API server.
     ///
-    /// k8s.io.kubelet.pkg.apis.dra.v1beta1.Claim
+    /// k8s.io.kubelet.pkg.apis.dra.v1.Claim
     package struct Claim: TypedMessage {
         package static var schema: MessageSchema { MessageSchema(tableIndex: 537) }
         package var underlying: Message
@@ -25,7 +25,7 @@ extension DRAPluginAPI {
         }
     }
 
-    /// k8s.io.kubelet.pkg.apis.dra.v1beta1.Device
+    /// k8s.io.kubelet.pkg.apis.dra.v1.Device
     package struct Device: TypedMessage {
         package static var schema: MessageSchema { MessageSchema(tableIndex: 538) }
         package var underlying: Message
@@ -48,9 +48,14 @@ extension DRAPluginAPI {
             get { self.underlying[list: 4] }
             set { self.underlying[list: 4] = newValue }
         }
+        /// Tells apart the allocations of a device that several claims share.
+        package var shareId: String {
+            get { self.underlying[5] }
+            set { self.underlying[5] = newValue }
+        }
     }
 
-    /// k8s.io.kubelet.pkg.apis.dra.v1beta1.NodePrepareResourcesRequest
+    /// k8s.io.kubelet.pkg.apis.dra.v1.NodePrepareResourcesRequest
     package struct NodePrepareResourcesRequest: TypedMessage {
         package static var schema: MessageSchema { MessageSchema(tableIndex: 539) }
         package var underlying: Message
@@ -61,7 +66,7 @@ extension DRAPluginAPI {
         }
     }
 
-    /// k8s.io.kubelet.pkg.apis.dra.v1beta1.NodePrepareResourceResponse
+    /// k8s.io.kubelet.pkg.apis.dra.v1.NodePrepareResourceResponse
     package struct NodePrepareResourceResponse: TypedMessage {
         package static var schema: MessageSchema { MessageSchema(tableIndex: 540) }
         package var underlying: Message
@@ -76,7 +81,7 @@ extension DRAPluginAPI {
         }
     }
 
-    /// k8s.io.kubelet.pkg.apis.dra.v1beta1.NodePrepareResourcesResponse
+    /// k8s.io.kubelet.pkg.apis.dra.v1.NodePrepareResourcesResponse
     package struct NodePrepareResourcesResponse: TypedMessage {
         package static var schema: MessageSchema { MessageSchema(tableIndex: 541) }
         package var underlying: Message
@@ -88,7 +93,7 @@ extension DRAPluginAPI {
         }
     }
 
-    /// k8s.io.kubelet.pkg.apis.dra.v1beta1.NodeUnprepareResourcesRequest
+    /// k8s.io.kubelet.pkg.apis.dra.v1.NodeUnprepareResourcesRequest
     package struct NodeUnprepareResourcesRequest: TypedMessage {
         package static var schema: MessageSchema { MessageSchema(tableIndex: 542) }
         package var underlying: Message
@@ -99,7 +104,7 @@ extension DRAPluginAPI {
         }
     }
 
-    /// k8s.io.kubelet.pkg.apis.dra.v1beta1.NodeUnprepareResourceResponse
+    /// k8s.io.kubelet.pkg.apis.dra.v1.NodeUnprepareResourceResponse
     package struct NodeUnprepareResourceResponse: TypedMessage {
         package static var schema: MessageSchema { MessageSchema(tableIndex: 543) }
         package var underlying: Message
@@ -110,7 +115,7 @@ extension DRAPluginAPI {
         }
     }
 
-    /// k8s.io.kubelet.pkg.apis.dra.v1beta1.NodeUnprepareResourcesResponse
+    /// k8s.io.kubelet.pkg.apis.dra.v1.NodeUnprepareResourcesResponse
     package struct NodeUnprepareResourcesResponse: TypedMessage {
         package static var schema: MessageSchema { MessageSchema(tableIndex: 544) }
         package var underlying: Message
@@ -124,13 +129,13 @@ extension DRAPluginAPI {
 
     /// Both calls are idempotent.
     ///
-    /// The methods of k8s.io.kubelet.pkg.apis.dra.v1beta1.DRAPlugin.
+    /// The methods of k8s.io.kubelet.pkg.apis.dra.v1.DRAPlugin.
     package enum DRAPluginService {
         package static let nodePrepareResources = RPCMethod<DRAPluginAPI.NodePrepareResourcesRequest, DRAPluginAPI.NodePrepareResourcesResponse>(
-            service: "k8s.io.kubelet.pkg.apis.dra.v1beta1.DRAPlugin", name: "NodePrepareResources",
+            service: "k8s.io.kubelet.pkg.apis.dra.v1.DRAPlugin", name: "NodePrepareResources",
             clientStreaming: false, serverStreaming: false)
         package static let nodeUnprepareResources = RPCMethod<DRAPluginAPI.NodeUnprepareResourcesRequest, DRAPluginAPI.NodeUnprepareResourcesResponse>(
-            service: "k8s.io.kubelet.pkg.apis.dra.v1beta1.DRAPlugin", name: "NodeUnprepareResources",
+            service: "k8s.io.kubelet.pkg.apis.dra.v1.DRAPlugin", name: "NodeUnprepareResources",
             clientStreaming: false, serverStreaming: false)
     }
 

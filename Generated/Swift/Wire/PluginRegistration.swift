@@ -6,14 +6,14 @@ package enum PluginRegistration {}
 extension PluginRegistration {
     /// pluginregistration.InfoRequest
     package struct InfoRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 545) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 549) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }
 
     /// pluginregistration.PluginInfo
     package struct PluginInfo: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 546) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 550) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// CSIPlugin or DevicePlugin.
@@ -38,7 +38,7 @@ extension PluginRegistration {
 
     /// pluginregistration.RegistrationStatus
     package struct RegistrationStatus: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 547) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 551) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var pluginRegistered: Bool {
@@ -53,7 +53,7 @@ extension PluginRegistration {
 
     /// pluginregistration.RegistrationStatusResponse
     package struct RegistrationStatusResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 548) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 552) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }

@@ -6,7 +6,7 @@ package enum StorePeer {}
 extension StorePeer {
     /// martlet.store.Entry
     package struct Entry: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1325) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1338) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var term: UInt64 {
@@ -30,7 +30,7 @@ extension StorePeer {
 
     /// martlet.store.VoteRequest
     package struct VoteRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1326) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1339) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var lastIndex: UInt64 {
@@ -55,7 +55,7 @@ extension StorePeer {
 
     /// martlet.store.VoteResponse
     package struct VoteResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1327) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1340) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var granted: Bool {
@@ -70,7 +70,7 @@ extension StorePeer {
 
     /// martlet.store.Append
     package struct Append: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1328) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1341) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var previousIndex: UInt64 {
@@ -93,7 +93,7 @@ extension StorePeer {
 
     /// martlet.store.AppendAccepted
     package struct AppendAccepted: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1329) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1342) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var matchIndex: UInt64 {
@@ -104,7 +104,7 @@ extension StorePeer {
 
     /// martlet.store.AppendRejected
     package struct AppendRejected: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1330) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1343) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var previousIndex: UInt64 {
@@ -119,7 +119,7 @@ extension StorePeer {
 
     /// martlet.store.Heartbeat
     package struct Heartbeat: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1331) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1344) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var commitIndex: UInt64 {
@@ -134,7 +134,7 @@ extension StorePeer {
 
     /// martlet.store.HeartbeatResponse
     package struct HeartbeatResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1332) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1345) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var round: UInt64 {
@@ -145,7 +145,7 @@ extension StorePeer {
 
     /// martlet.store.Proposal
     package struct Proposal: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1333) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1346) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var data: [[UInt8]] {
@@ -156,7 +156,7 @@ extension StorePeer {
 
     /// martlet.store.ReadRequest
     package struct ReadRequest: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1334) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1347) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var id: UInt64 {
@@ -167,7 +167,7 @@ extension StorePeer {
 
     /// martlet.store.ReadResponse
     package struct ReadResponse: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1335) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1348) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var id: UInt64 {
@@ -183,7 +183,7 @@ extension StorePeer {
 
     /// martlet.store.Snapshot
     package struct Snapshot: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1336) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1349) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var index: UInt64 {
@@ -202,14 +202,14 @@ extension StorePeer {
 
     /// martlet.store.TimeoutNow
     package struct TimeoutNow: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1337) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1350) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }
 
     /// martlet.store.RaftMessage
     package struct RaftMessage: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1338) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1351) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var from: UInt64 {
@@ -276,7 +276,7 @@ extension StorePeer {
 
     /// martlet.store.RaftBatch
     package struct RaftBatch: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1339) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1352) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var messages: [StorePeer.RaftMessage] {
@@ -287,7 +287,7 @@ extension StorePeer {
 
     /// martlet.store.RaftAnswer
     package struct RaftAnswer: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1340) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1353) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }
@@ -296,7 +296,7 @@ extension StorePeer {
     ///
     /// martlet.store.SnapshotChunk
     package struct SnapshotChunk: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1341) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1354) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var announcement: StorePeer.RaftMessage {
@@ -316,14 +316,14 @@ extension StorePeer {
 
     /// martlet.store.SnapshotAnswer
     package struct SnapshotAnswer: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1342) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1355) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
     }
 
     /// martlet.store.LeaseRenewal
     package struct LeaseRenewal: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1343) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1356) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var id: Int64 {
@@ -334,7 +334,7 @@ extension StorePeer {
 
     /// martlet.store.LeaseRemainder
     package struct LeaseRemainder: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1344) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1357) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         /// Seconds; 0 when the lease has lapsed or never was.

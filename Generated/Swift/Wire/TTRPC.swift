@@ -6,7 +6,7 @@ package enum TTRPC {}
 extension TTRPC {
     /// ttrpc.Request
     package struct Request: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1345) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1358) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var service: String {
@@ -33,7 +33,7 @@ extension TTRPC {
 
     /// ttrpc.Response
     package struct Response: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1346) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1359) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var status: GoogleRPC.Status {
@@ -48,7 +48,7 @@ extension TTRPC {
 
     /// ttrpc.StringList
     package struct StringList: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1347) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1360) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var list: [String] {
@@ -59,7 +59,7 @@ extension TTRPC {
 
     /// ttrpc.KeyValue
     package struct KeyValue: TypedMessage {
-        package static var schema: MessageSchema { MessageSchema(tableIndex: 1348) }
+        package static var schema: MessageSchema { MessageSchema(tableIndex: 1361) }
         package var underlying: Message
         package init(underlying: Message) { self.underlying = underlying }
         package var key: String {
