@@ -118,8 +118,8 @@ struct AccessTests {
             )
             #expect(climbing.status == 403)
             #expect(
-                climbing["message"]?.string == #"users "admin" is forbidden: User "jane" cannot impersonate resource "#
-                    + #""users" in API group "" at the cluster scope"#
+                climbing["message"]?.string == #"pods is forbidden: User "jane" cannot impersonate-on:user-info:list "#
+                    + #"resource "pods" in API group "" in the namespace "default""#
             )
             #expect(try await server.send("GET", self.pods, headers: ["impersonate-group": "dev"]).status == 400)
             await jane.shutdown()

@@ -10,7 +10,7 @@ import Transport
 struct AuthenticationConfigurationTests {
     private static func file(_ jwt: JSONValue, anonymous: JSONValue? = nil) -> String {
         var file: JSONObject = [
-            "apiVersion": "apiserver.config.k8s.io/v1beta1", "kind": "AuthenticationConfiguration", "jwt": [jwt],
+            "apiVersion": "apiserver.config.k8s.io/v1", "kind": "AuthenticationConfiguration", "jwt": [jwt],
         ]
         if let anonymous { file["anonymous"] = anonymous }
         return JSONValue.object(file).text
@@ -91,6 +91,9 @@ struct AuthenticationConfigurationTests {
                 #expect(
                     jane["status.userInfo.extra"]?["authentication.kubernetes.io/credential-id"] == ["JTI=t1"]
                 )
+                let metrics = try await server.send("GET", "/metrics").text
+                #expect(metrics.contains("jwks_fetch_last_key_set_info{"))
+                #expect(metrics.contains("jwks_fetch_last_timestamp_seconds{"))
                 for token in [
                     try await Self.token(key, url, "root"), try await Self.token(key, url, "jane", namespace: "closed"),
                     try await Self.token(key, url, "jane", audience: "c"),
@@ -118,6 +121,10 @@ struct AuthenticationConfigurationTests {
     }
 
     @Test(arguments: [
+        (
+            #"{"url":"https://a","audiences":["a"],"egressSelectorType":"etcd"}"#, "{}",
+            #"jwt[0].issuer.egressSelectorType: Invalid value: "etcd": egress selector must be either"#
+        ),
         (
             #"{"url":"http://a","audiences":["a"]}"#, #"{"username":{"claim":"sub","prefix":""}}"#,
             #"jwt[0].issuer.url: Invalid value: "http://a": URL scheme must be https"#

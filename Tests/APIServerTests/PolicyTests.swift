@@ -245,7 +245,7 @@ struct PolicyTests {
                 """
             )
             for (index, part) in [
-                "spec.variables[0].name Invalid value: \"1x\": name is not a valid CEL identifier",
+                "spec.variables[0].name Invalid value: \"1x\": must be a valid CEL identifier",
                 "spec.variables[1].expression Invalid value: \"request.nope\": compilation failed: ERROR: <input>:1:8: "
                     + "undefined field 'nope'",
                 "spec.validations[0].expression Invalid value: \"1\": must evaluate to bool but got int",
@@ -253,7 +253,7 @@ struct PolicyTests {
                     + "undeclared reference to 'params'",
                 "spec.validations[2].expression Invalid value: \"variables.w == 1\": compilation failed: ERROR: "
                     + "<input>:1:10: undefined field 'w'",
-                "undeclared reference to 'authorizer'", "message must not contain line breaks",
+                "undeclared reference to 'authorizer'", "must not contain line breaks",
                 "spec.validations[2].reason Unsupported value: \"NotFound\": supported values: \"Forbidden\", "
                     + "\"Invalid\", \"RequestEntityTooLarge\"",
                 "spec.auditAnnotations[0].key Invalid value: \"p/a b\"",

@@ -87,7 +87,8 @@ enum StatusCases {
             "GET",
             Self.maps,
             headers: ["impersonate-group": "g"],
-            "requested attributes without impersonating a user"
+            #"requested &user.DefaultInfo{Name:"", UID:"", Groups:[]string{"g"}, Extra:map[string][]string(nil)} "#
+                + "without impersonating a user name"
         ),
         StatusCase(
             "eviction of another",

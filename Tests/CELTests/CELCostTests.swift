@@ -25,6 +25,7 @@ struct CELCostTests {
         ("text.startsWith(text)", 12), ("text.replace('x', '')", 20), ("text.lowerAscii()", 11),
         ("['a', 'bc'].join('')", 1), ("sets.contains([1], [1, 2])", 3), ("string(1)", 0), ("bytes(text)", 11),
         ("cidr('10.0.0.0/8').containsIP('10.1.1.1')", 3),
+        ("lists.range(5)", 16), ("list.slice(1, 3)", 14), ("list.reverse()", 112), ("list.sort()", 20_012),
     ])
     func costs(_ text: String, _ cost: UInt64) throws {
         #expect(try Self.outcome(text).cost == cost)

@@ -1,7 +1,7 @@
 import CEL
 import Testing
 
-@Suite("CEL: peculiarities of the cel-go in Kubernetes 1.32")
+@Suite("CEL: peculiarities of the cel-go in Kubernetes")
 struct CELParityTests {
     private static func result(_ text: String) throws(CELCompileError) -> Result<CELValue, CELEvaluationError> {
         try CELProgram(text, environment: CELEnvironment()).evaluate([:]).result

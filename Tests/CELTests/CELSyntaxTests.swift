@@ -80,7 +80,8 @@ struct CELSyntaxTests {
         ("self.matches('[')", "1:14: invalid matches argument"), ("duration('1')", "1:10: invalid duration argument"),
         ("timestamp('x')", "1:11: invalid timestamp argument"),
         ("optional.of(1).orValue('a')", "applied to 'optional_type(int).(string)'"),
-        ("quantity('1')", "undeclared reference to 'quantity'"), ("'a'.reverse()", "undeclared reference to 'reverse'"),
+        ("quantity('1')", "undeclared reference to 'quantity'"),
+        ("'a'.reverse()", "no matching overload for 'reverse'"),
         ("sets.contains([1], ['a'])", "found no matching overload for 'sets.contains' applied to '(list(int), list("),
     ])
     func mistyped(_ text: String, _ part: String) {

@@ -9,6 +9,8 @@ package struct PeerCertificate: Hashable, Sendable {
     package let commonName: String
     /// The subject's organizations, in order: the user's groups.
     package let organizations: [String]
+    /// The values of the subject's attribute 1.3.6.1.4.1.57683.2: the user's UID. One that is no string is empty.
+    package let userUIDs: [String]
     /// The DNS names that the certificate is valid for.
     package let dnsNames: [String]
     /// The IP addresses that the certificate is valid for.
@@ -55,11 +57,14 @@ package struct PeerCertificate: Hashable, Sendable {
     private init(_ certificate: Certificate) throws {
         var commonName = ""
         var organizations: [String] = []
+        var userUIDs: [String] = []
         for attribute in certificate.subject.flatMap({ $0 }) {
             if attribute.type == .RDNAttributeType.commonName {
                 commonName = attribute.value.description
             } else if attribute.type == .RDNAttributeType.organizationName {
                 organizations.append(attribute.value.description)
+            } else if attribute.type == [1, 3, 6, 1, 4, 1, 57683, 2] {
+                userUIDs.append(String(attribute.value) ?? "")
             }
         }
         var der = DER.Serializer()
@@ -67,6 +72,7 @@ package struct PeerCertificate: Hashable, Sendable {
         self.fingerprint = Hexadecimal.encode(SHA256.hash(data: der.serializedBytes))
         self.commonName = commonName
         self.organizations = organizations
+        self.userUIDs = userUIDs
         var dnsNames: [String] = []
         var ipAddresses: [String] = []
         for name in try certificate.extensions.subjectAlternativeNames ?? SubjectAlternativeNames() {

@@ -4,7 +4,7 @@
 package struct CELProgram: Sendable {
     /// Expressions longer than this are refused: cel-go's limit, in code points.
     package static let maximumLength = 100_000
-    /// The cost limit of one evaluation in Kubernetes 1.32: `PerCallLimit` of `k8s.io/apiserver/pkg/apis/cel`.
+    /// The cost limit of one evaluation in Kubernetes: `PerCallLimit` of `k8s.io/apiserver/pkg/apis/cel`.
     package static let callCostLimit: UInt64 = 1_000_000
     /// The cost budget for all rules of one object: `RuntimeCELCostBudget`.
     package static let objectCostLimit: UInt64 = 10_000_000

@@ -1,4 +1,5 @@
 import APIServer
+import Core
 import Documents
 import Identity
 import TestSupport
@@ -178,6 +179,15 @@ struct PartAdmissionTests {
                 #expect(answer.status == 403)
                 #expect(answer["message"]?.string == start + expected)
             }
+            let bound =
+                #""boundObjectRef":{"apiVersion":"v1","kind":"Pod","name":"mine","uid":"\#(try await uid("mine"))"}"#
+            let forVault = #"{"spec":{"audiences":["vault"],\#(bound)}}"#
+            #expect(try await ask("serviceaccounts/bot/token", forVault).text.contains("not found in pod spec volume"))
+            try await server.grant("system:node:mine", verb: "request-serviceaccounts-token-audience", on: "vault")
+            try await eventually { try await ask("serviceaccounts/bot/token", forVault).status == 201 }
+            #expect(try await TestServer.send(node, "GET", Self.core + "serviceaccounts/bot").status == 200)
+            #expect(try await TestServer.send(node, "GET", Self.core + "serviceaccounts/other").status == 403)
+            try await Self.expectRefusals(of: node, on: server)
             let foreign = try await ask("pods/other/eviction", Self.eviction("other"))
             let reason = #"pods "other" is forbidden: node "mine" can only evict pods with spec.nodeName set to itself"#
             #expect(foreign["message"]?.string == reason)
@@ -185,5 +195,41 @@ struct PartAdmissionTests {
             #expect(try await ask("pods/mine/eviction", Self.eviction("mine")).status == 201)
             await node.shutdown()
         }
+    }
+
+    /// A node gains no claim, no owner and no certificate of another node.
+    private static func expectRefusals(of node: HTTPClient, on server: TestServer) async throws {
+        try await server.make("/api/v1/nodes", #"{"metadata":{"name":"mine"}}"#)
+        let owner = #"{"metadata":{"ownerReferences":[{"apiVersion":"v1","kind":"Node","name":"a","uid":"b"}]}}"#
+        let claim = #"{"status":{"resourceClaimStatuses":[{"name":"a","resourceClaimName":"b"}]}}"#
+        for (path, patch, part) in [
+            ("/api/v1/nodes/mine", owner, "not allowed to modify ownerReferences"),
+            (Self.pods + "/mine/status", claim, "cannot update resource claim"),
+        ] {
+            let type: HTTPHeaders = ["content-type": "application/merge-patch+json"]
+            #expect(
+                try await TestServer.send(node, "PATCH", path, Array(patch.utf8), headers: type).text.contains(part)
+            )
+        }
+        for (name, status) in [("mine", 201), ("other", 403)] {
+            let request = Base64.encode(Array(try SigningRequestPEM.make(commonName: "system:node:\(name)").utf8))
+            let body = """
+                {"metadata":{"name":"\(name)"},"spec":{"request":"\(request)","usages":["server auth"],
+                "signerName":"kubernetes.io/kubelet-serving"}}
+                """
+            let path = "/apis/certificates.k8s.io/v1/certificatesigningrequests"
+            #expect(try await TestServer.send(node, "POST", path, Array(body.utf8)).status == status)
+        }
+    }
+}
+
+extension TestServer {
+    /// Allows a user one verb on one resource of the core group.
+    fileprivate func grant(_ user: String, verb: String, on resource: String) async throws {
+        let (path, name) = ("/apis/rbac.authorization.k8s.io/v1/", #""name":"\#(verb)""#)
+        let rule = #"{"apiGroups":[""],"resources":["\#(resource)"],"verbs":["\#(verb)"]}"#
+        try await self.make(path + "clusterroles", #"{"metadata":{\#(name)},"rules":[\#(rule)]}"#)
+        let binding = #""roleRef":{"kind":"ClusterRole",\#(name)},"subjects":[{"kind":"User","name":"\#(user)"}]"#
+        try await self.make(path + "clusterrolebindings", #"{"metadata":{\#(name)},\#(binding)}"#)
     }
 }

@@ -20,7 +20,7 @@ struct AuditTests {
         - level: RequestResponse
           verbs: [create]
           resources:
-          - group: ""
+          - group: "*"
             resources: [configmaps]
         - level: Request
           namespaces: [default]
@@ -139,6 +139,7 @@ struct AuditTests {
         let standIn = try #require(events.first { $0["requestURI"] == "/api/v1/secrets" })
         #expect(standIn["user"]?["username"] == "admin")
         #expect(standIn["impersonatedUser"]?["username"] == "joe")
+        #expect(standIn["authenticationMetadata"]?["impersonationConstraint"] == "impersonate:user-info")
         #expect(standIn["annotations"]?["authorization.k8s.io/decision"] == "forbid")
         #expect(!events.contains { $0["requestURI"] == "/api/v1/services" })
     }

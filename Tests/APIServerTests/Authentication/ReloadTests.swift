@@ -10,6 +10,7 @@ import Transport
 struct ReloadTests {
     private static func metric(_ server: TestServer, _ name: String, _ status: String) async throws -> String? {
         let text = try await server.send("GET", "/metrics").text
+        #expect(text.contains("apiserver_\(name)_config_controller_last_config_info{"))
         let start = "apiserver_\(name)_config_controller_automatic_reloads_total{apiserver_id_hash=\"sha256:"
         let line = text.split(separator: "\n").first {
             $0.hasPrefix(start) && $0.contains("\",status=\"\(status)\"} ")

@@ -85,7 +85,7 @@ struct CustomResourceTests {
             let bare = try await server.send("PUT", self.tabs + "/a", CustomDefinition.object("a", spec: "{}"))
             #expect(
                 bare["message"]?.string?.hasSuffix(
-                    "metadata.resourceVersion: Invalid value: 0x0: must be specified for an update"
+                    "metadata.resourceVersion: Invalid value: 0: must be specified for an update"
                 ) == true
             )
 
@@ -202,8 +202,8 @@ struct CustomResourceTests {
             #expect(deleted["metadata.finalizers"] == ["customresourcecleanup.apiextensions.k8s.io"])
             try await eventually { try await server.send("GET", self.tabs + "/a").status == 404 }
             let refused = try await server.send("POST", self.tabs, CustomDefinition.object("c", spec: "{}"))
-            #expect(refused.status == 405)
-            #expect(refused["message"] == "create not allowed while custom resource definition is terminating")
+            #expect(refused.status == 403)
+            #expect(refused.text.contains("create not allowed while custom resource definition is terminating"))
             #expect(try await server.condition("Terminating", of: "crontabs.stable.example.com") == "True")
             let freed = try await server.send(
                 "PATCH",

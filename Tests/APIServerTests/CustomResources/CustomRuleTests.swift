@@ -38,11 +38,11 @@ struct CustomRuleTests {
             #expect(
                 self.causes(low) == [
                     "spec.replicas: Forbidden: replicas must not be below minReplicas",
-                    #"spec: Invalid value: "object": image q is not of r"#,
+                    #"spec: Invalid value: image q is not of r"#,
                 ]
             )
             let names = try await create(#"{"replicas":1,"minReplicas":1,"names":["a","x"]}"#)
-            #expect(self.causes(names) == [#"spec.names[1]: Invalid value: "string": failed rule: self != 'x'"#])
+            #expect(self.causes(names) == [#"spec.names[1]: Invalid value: "x": failed rule: self != 'x'"#])
             let absent = try await create(#"{"replicas":1}"#)
             #expect(
                 self.causes(absent) == [
@@ -52,13 +52,13 @@ struct CustomRuleTests {
             )
             let broken = try await create(#"{"replicas":"1"}"#)
             #expect(
-                self.causes(broken).last == #"<nil>: Invalid value: "null": some validation rules were not "#
+                self.causes(broken).last == #"<nil>: Invalid value: null: some validation rules were not "#
                     + "checked because the object was invalid; correct the existing errors to complete validation"
             )
             let good = try await create(#"{"replicas":2,"minReplicas":1,"fixed":"f","image":"r/i"}"#)
             #expect(good.status == 201)
             let changed = try await server.mergePatch(self.tabs + "/a", #"{"spec":{"fixed":"g"}}"#)
-            #expect(self.causes(changed) == [#"spec.fixed: Invalid value: "string": is fixed"#])
+            #expect(self.causes(changed) == [#"spec.fixed: Invalid value: "g": is fixed"#])
             #expect(try await server.mergePatch(self.tabs + "/a", #"{"spec":{"replicas":3}}"#).status == 200)
         }
     }

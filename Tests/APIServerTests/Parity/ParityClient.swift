@@ -72,6 +72,11 @@ struct ParityClient {
             return try await TestServer.send(self.client, "GET", path)
         }
         let method = Self.patchTypes[verb] == nil ? verb : "PATCH"
+        if let text = headers.first("until") {
+            try await eventually {
+                try await TestServer.send(self.client, method, path, body, headers: headers).text.contains(text)
+            }
+        }
         return try await TestServer.send(self.client, method, path, body.isEmpty ? nil : body, headers: headers)
     }
 

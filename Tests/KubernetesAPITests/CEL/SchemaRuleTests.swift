@@ -38,7 +38,7 @@ struct SchemaRuleTests {
         (text, ["rule": "true", "optionalOldSelf": false], "may not be set if oldSelf is not used in rule"),
         (text, ["rule": "true", "messageExpression": "1"], "messageExpression must evaluate to a string"),
         (text, ["rule": "int('x') == 1"], "program instantiation failed: type conversion error from 'string' to 'int'"),
-        (record, ["rule": "true", "fieldPath": ".b"], "fieldPath must be a valid path"),
+        (record, ["rule": "true", "fieldPath": ".b"], "must be a valid path"),
         (record, ["rule": "true", "fieldPath": "['a']"], nil),
         (defaulted, ["rule": "self == 'a' && self == oldSelf"], nil),
         (defaulted, ["rule": "self == 'b'"], "failed rule: self == 'b'"),

@@ -58,7 +58,7 @@ struct CustomKindTests {
         #expect(unknown == ["spec.pod.metadata.color"])
         #expect(object["spec"]?["pod"] == ["apiVersion": "v1", "metadata": ["name": "p"], "spec": ["a": 1]])
         let errors = EmbeddedObjects.errors(in: object, schema: kind.schema, at: SchemaPlace())
-        #expect(errors.map(\.description) == ["spec.pod.kind: Required value: must not be empty"])
+        #expect(errors.map(\.description) == ["spec.pod.kind: Required value"])
     }
 
     @Test func columnsFollowAnyPath() throws {

@@ -1,4 +1,5 @@
 internal import APIRules
+internal import Documents
 internal import KubernetesAPI
 internal import Wire
 
@@ -26,7 +27,7 @@ struct AdmissionAttributes: Sendable {
     var quotaCharges: [QuotaCharge] = []
     /// The cluster IPs and node ports that this write allocated for a Service.
     var serviceNumbers = ServiceNumbers()
-    /// The mutating webhooks' reinvocation state for this write.
+    /// The reinvocation state of mutating policies and webhooks for this write.
     var reinvocation = Reinvocation()
 
     init(operation: Operation, call: ResourceCall, object: Message, old: Message? = nil, isDryRun: Bool) {
@@ -51,6 +52,22 @@ struct AdmissionAttributes: Sendable {
     /// Converts an object to the version of `definition`. A subresource's own kind is returned unchanged.
     func shown(_ object: Message, as definition: ResourceDefinition) -> Message {
         self.isOnPart ? object : VersionConversion.convert(object, to: definition.schema)
+    }
+
+    /// Takes the JSON that a policy or webhook made of the object in the version of `definition`, and adds defaults.
+    /// - Returns: the paths of the fields that a built-in kind does not have. A custom resource is just pruned.
+    @discardableResult
+    mutating func replaceObject(by value: JSONValue, as definition: ResourceDefinition) throws(JSONError) -> [String] {
+        if let custom = self.call.definition.custom, self.object.unstructured != nil {
+            var pruned: [String] = []
+            self.object = try custom.read(value, unknownFields: &pruned)
+            return []
+        }
+        var decoder = MessageJSONDecoder()
+        var changed = try decoder.decode(value, as: self.isOnPart ? self.object.schema : definition.schema)
+        ObjectRules.setDefaults(&changed)
+        self.object = VersionConversion.convert(changed, to: self.object.schema)
+        return decoder.unknownFields
     }
 
     /// True if the write is on an object of this kind, not on a subresource.
@@ -83,6 +100,7 @@ struct AdmissionAttributes: Sendable {
 
     /// Adds warnings for the client about questionable parts of a valid object.
     func warnOfObject() {
+        if self.subresource == "status" { ObjectWarnings.texts(ofStatus: self.object).forEach(self.notes.warn) }
         guard self.subresource.isEmpty else { return }
         for text in ObjectWarnings.texts(of: self.object, from: self.old) { self.notes.warn(text) }
     }

@@ -10,8 +10,8 @@ struct AdmissionChain: Sendable {
         try await self.complete(&attributes)
     }
 
-    /// Runs mutating admission. If a webhook changed the object, the steps run once more, so that its changes are
-    /// subject to the same rules and the webhooks that ask for reinvocation are called again.
+    /// Runs mutating admission. If a policy or webhook changed the object, the steps run once more, so that its
+    /// changes are subject to the same rules and those that ask for reinvocation are called again.
     func mutate(_ attributes: inout AdmissionAttributes) async throws {
         for step in self.steps where step.sees(attributes) { try await step.admit(&attributes) }
         if attributes.reinvocation.begin() {

@@ -8,11 +8,13 @@ struct AdmissionPlugins {
         "LimitPodHardAntiAffinityTopology", "LimitRanger", "ServiceAccount", "NodeRestriction",
         "TaintNodesByCondition", "AlwaysPullImages", "ImagePolicyWebhook", "PodSecurity", "PodNodeSelector",
         "Priority", "DefaultTolerationSeconds", "PodTolerationRestriction", "EventRateLimit",
-        "ExtendedResourceToleration", "DefaultStorageClass", "StorageObjectInUseProtection",
+        "ExtendedResourceToleration", "DefaultStorageClass", "StorageObjectInUseProtection", "PodGroupProtection",
         "OwnerReferencesPermissionEnforcement", "PersistentVolumeClaimResize", "RuntimeClass",
         "CertificateApproval", "CertificateSigning", "ClusterTrustBundleAttest", "CertificateSubjectRestriction",
-        "DefaultIngressClass", "DenyServiceExternalIPs", "MutatingAdmissionPolicy", "MutatingAdmissionWebhook",
-        "ValidatingAdmissionPolicy", "ValidatingAdmissionWebhook", "ResourceQuota", "AlwaysDeny",
+        "DefaultIngressClass", "DenyServiceExternalIPs", "PodTopologyLabels", "PodGroupWorkloadExists",
+        "NodeDeclaredFeatureValidator", "JobValidation", "PodResizeValidator", "MutatingAdmissionPolicy",
+        "MutatingAdmissionWebhook", "ValidatingAdmissionPolicy", "ValidatingAdmissionWebhook", "ResourceQuota",
+        "AlwaysDeny",
     ]
     private static let defaults: Set<String> = [
         "NamespaceLifecycle", "LimitRanger", "ServiceAccount", "TaintNodesByCondition", "PodSecurity", "Priority",
@@ -20,11 +22,9 @@ struct AdmissionPlugins {
         "PersistentVolumeClaimResize", "RuntimeClass", "CertificateApproval", "CertificateSigning",
         "ClusterTrustBundleAttest", "CertificateSubjectRestriction", "DefaultIngressClass",
         "MutatingAdmissionPolicy", "MutatingAdmissionWebhook", "ValidatingAdmissionPolicy",
-        "ValidatingAdmissionWebhook", "ResourceQuota",
+        "ValidatingAdmissionWebhook", "ResourceQuota", "PodGroupProtection", "PodTopologyLabels",
+        "PodGroupWorkloadExists", "NodeDeclaredFeatureValidator", "JobValidation", "PodResizeValidator",
     ]
-    /// The plugins that have nothing to do: they admit everything, or concern kinds that Kubernetes 1.32 does not serve
-    /// by default.
-    private static let idle: Set<String> = ["MutatingAdmissionPolicy", "AlwaysAdmit"]
 
     private var steps: [String: any AdmissionStep] = [:]
 
@@ -46,8 +46,9 @@ struct AdmissionPlugins {
         for name in enabling.union(disabling).sorted() where !Self.order.contains(name) {
             throw StatusError.internalError("admission plugin \"\(name)\" is unknown")
         }
+        // A default plugin without a step concerns a feature that is off, and AlwaysAdmit has nothing to do.
         for name in enabling.subtracting(Self.defaults).sorted()
-        where self.steps[name] == nil && !Self.idle.contains(name) {
+        where self.steps[name] == nil && name != "AlwaysAdmit" {
             throw StatusError.internalError("admission plugin \"\(name)\" is not implemented by this server")
         }
         let chosen = Self.defaults.subtracting(disabling).union(enabling)

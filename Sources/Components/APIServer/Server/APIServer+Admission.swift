@@ -1,5 +1,6 @@
 internal import Core
 internal import Identity
+internal import KubernetesAPI
 internal import Transport
 
 extension APIServer {
@@ -10,7 +11,7 @@ extension APIServer {
         access: Access,
         allocation: ServiceAllocation,
         webhooks: AdmissionWebhooks?,
-        policies: ValidatingPolicies?,
+        policies: AdmissionPolicies?,
         makeSuffix: @escaping @Sendable () -> String
     ) throws -> AdmissionChain {
         let signers = SignerPermission(authorizer: access.authorizer)
@@ -23,7 +24,10 @@ extension APIServer {
         plugins.add("NamespaceLifecycle", NamespaceLifecycle(stored: stored))
         plugins.add("LimitRanger", LimitRanger(stored: stored))
         plugins.add("ServiceAccount", PodServiceAccount(stored: stored, makeSuffix: makeSuffix))
-        plugins.add("NodeRestriction", NodeRestriction(stored: stored))
+        plugins.add(
+            "NodeRestriction",
+            NodeRestriction(stored: stored, authorizer: access.authorizer, features: configuration.features)
+        )
         plugins.add("TaintNodesByCondition", NewNodeTaint())
         plugins.add("AlwaysPullImages", AlwaysPullImages())
         plugins.add("PodSecurity", podSecurity)
@@ -43,15 +47,26 @@ extension APIServer {
         plugins.add("CertificateSubjectRestriction", CertificateSubjectRestriction())
         plugins.add("DefaultIngressClass", DefaultIngressClass(stored: stored))
         plugins.add("DenyServiceExternalIPs", DenyServiceExternalIPs())
+        if configuration.features.has(.podTopologyLabelsAdmission) {
+            plugins.add("PodTopologyLabels", PodTopologyLabels(stored: stored))
+        }
+        plugins.add("NodeDeclaredFeatureValidator", NodeDeclaredFeatureValidator(stored: stored))
+        plugins.add("PodResizeValidator", PodResizeValidator(stored: stored))
         if let webhooks {
             plugins.add("MutatingAdmissionWebhook", webhooks.mutating)
             plugins.add("ValidatingAdmissionWebhook", webhooks.validating)
         }
-        if let policies { plugins.add("ValidatingAdmissionPolicy", policies) }
+        if let policies {
+            plugins.add("MutatingAdmissionPolicy", policies.mutating)
+            plugins.add("ValidatingAdmissionPolicy", policies.validating)
+        }
         plugins.add("ResourceQuota", ResourceQuotaAdmission(stored: stored, clock: configuration.clock))
         var system: [any AdmissionStep] = [
-            InitialStatus(), PodCompletion(), VolumePhaseTime(clock: configuration.clock),
-            SigningRequester(clock: configuration.clock), WriteWarnings(),
+            InitialStatus(), PodCompletion(features: configuration.features),
+            VolumePhaseTime(clock: configuration.clock),
+            SigningRequester(clock: configuration.clock), WriteWarnings(), DeviceTaintTime(clock: configuration.clock),
+            ClaimPermissions(stored: stored, authorizer: access.authorizer, features: configuration.features),
+            ParameterPermission(stored: stored, authorizer: access.authorizer),
         ]
         if let key = configuration.serviceAccountKey {
             system.append(
@@ -66,7 +81,7 @@ extension APIServer {
             disabling: configuration.disabledAdmissionPlugins,
             system: system + [allocation]
         )
-        chain.steps.insert(CreationPermission(authorizer: access.authorizer), at: 0)
+        chain.steps.insert(CreationPermission(authorizer: access.authorizer, features: configuration.features), at: 0)
         return chain
     }
 }

@@ -31,7 +31,7 @@ package final class APIServer: Sendable {
     let access: Access
     private let files: ReloadedFiles
     private let webhooks: AdmissionWebhooks?
-    private let policies: ValidatingPolicies?
+    private let policies: AdmissionPolicies?
     private let encryption: EncryptionAtRest?
     private let audit: AuditTrail?
     private let flow: FlowController?
@@ -80,7 +80,7 @@ package final class APIServer: Sendable {
             clock: clock
         )
         let watchCaches = WatchCaches(store: store, clock: clock, logger: logger)
-        let allocation = try Self.allocation(configuration, store)
+        let allocation = try Self.allocation(configuration, stored: stored, makeUID: makeUID)
         let access = try Access(
             configuration: configuration,
             stored: stored,
@@ -100,7 +100,7 @@ package final class APIServer: Sendable {
             makeUID: makeUID
         )
         self.webhooks = webhooks
-        let policies = ValidatingPolicies(stored, watchCaches, authorizer: authorizer)
+        let policies = AdmissionPolicies(stored, watchCaches, authorizer: authorizer, metrics: registry)
         self.policies = policies
         let admission = try Self.admission(
             configuration,
@@ -171,6 +171,7 @@ package final class APIServer: Sendable {
         let router = APIRouter(
             gate: self.gate,
             authenticator: access.authenticator,
+            impersonation: Impersonation(authorizer: authorizer, features: configuration.features, metrics: registry),
             authorizer: authorizer,
             audit: audit,
             flow: flow,
@@ -217,7 +218,8 @@ package final class APIServer: Sendable {
                 counts: counts,
                 flow: flow,
                 audit: audit,
-                files: files
+                files: files,
+                pages: ComponentPages(name: "apiserver", paths: DiscoveryDocuments.diagnosticPaths, clock: clock)
             )
         )
         self.server = try HTTPServer(
@@ -300,6 +302,11 @@ package final class APIServer: Sendable {
             group.addPart("bootstrap controller") {
                 // The status of these objects must not block the start. A failure is retried in a moment.
                 try? await FlowObjects(service: self.service).keep()
+                do {
+                    try await FlowObjects(service: self.service).removeFormer()
+                } catch {
+                    self.logger.warning("cannot delete a former default FlowSchema", metadata: ["error": "\(error)"])
+                }
                 await bootstrap.keep(self.keptSteps, logger: self.logger)
             }
             if let announcement = bootstrap.announcement, announcement.leases != nil {
@@ -307,6 +314,10 @@ package final class APIServer: Sendable {
             }
             group.addPart("ClusterIP and NodePort repair") {
                 await self.allocation.keepRepaired(from: self.service.stored, logger: self.logger)
+            }
+            group.addPart("IPAddress repair") {
+                let (interval, caches) = (bootstrap.interval, self.service.watchCaches)
+                await self.allocation.addresses.keepRepaired(every: interval, caches: caches, logger: self.logger)
             }
             group.addTask { try await self.serveUntilShutdown() }
             try await group.next()
@@ -391,7 +402,7 @@ extension APIServer {
             )
             return nil
         }
-        return address
+        return ip.description
     }
 }
 

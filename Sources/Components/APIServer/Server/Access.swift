@@ -47,12 +47,17 @@ struct Access: Sendable {
             servers: servers,
             clock: configuration.clock
         )
+        metrics.collect("apiserver_authentication_jwt") { [issuers] in
+            issuers.writeMetrics(server: ServerIdentity.hash, to: &$0)
+        }
         self.authenticator = Authenticator(
             clock: configuration.clock,
             certificates: try configuration.tls.clientCAPEM.map { pem in
                 Replaceable(try ClientCertificateVerifier(authoritiesPEM: pem))
             },
-            proxy: try configuration.proxyAuthentication.map { try ProxyAuthenticator($0) },
+            proxy: try configuration.proxyAuthentication.map {
+                try ProxyAuthenticator($0, clientAuthoritiesPEM: configuration.tls.clientCAPEM)
+            },
             tokens: try Self.tokens(configuration, stored: stored, issuers: self.issuers, servers: servers),
             anonymousPaths: configuration.anonymousPaths,
             expiries: Authenticator.expiries(in: metrics)

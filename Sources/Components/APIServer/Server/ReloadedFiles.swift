@@ -40,6 +40,12 @@ struct ReloadedFiles: Sendable {
         let prefix = "apiserver_\(name)_config_controller_automatic_"
         let identity = MetricsWriter.label("apiserver_id_hash", ServerIdentity.hash)
         func labels(_ status: String) -> String { identity + "," + MetricsWriter.label("status", status) }
+        writer.add(
+            "apiserver_\(name)_config_controller_last_config_info",
+            .gauge,
+            "Digest of the file that is in force.",
+            [(identity + "," + MetricsWriter.label("hash", file.hash), 1)]
+        )
         let tally = file.tally
         let counts = [("success", tally.successes + initial), ("failure", tally.failures)].filter { $0.1 > 0 }
         writer.add(

@@ -22,6 +22,11 @@ package struct AdmissionCompiler: Sendable {
         self.variables = hasVariables ? [:] : nil
     }
 
+    /// Prepares to compile a policy. Its variables are not declared yet.
+    package init(for spec: some AdmissionPolicySpec) {
+        self.init(params: spec.paramKind == nil ? nil : .dyn, hasVariables: !spec.variables.isEmpty)
+    }
+
     /// Compiles a match condition or a validation, which must return a Boolean.
     package func condition(_ text: String) throws(Fault) -> CELProgram {
         try self.compile(text, environment: self.environment, results: [.bool])
@@ -35,6 +40,20 @@ package struct AdmissionCompiler: Sendable {
     /// Compiles an audit annotation, which must return a string or null.
     package func annotation(_ text: String) throws(Fault) -> CELProgram {
         try self.compile(text, environment: self.environment, results: [.string, .null])
+    }
+
+    /// Compiles a mutation that returns a partial object.
+    package func applyConfiguration(_ text: String) throws(Fault) -> CELProgram {
+        try self.compile(text, environment: self.environment.mutating, results: [.object(CELObjectType("Object", [:]))])
+    }
+
+    /// Compiles a mutation that returns the operations of a JSON patch.
+    package func jsonPatch(_ text: String) throws(Fault) -> CELProgram {
+        try self.compile(
+            text,
+            environment: self.environment.mutating,
+            results: [.list(.object(PolicyPatch.operationType))]
+        )
     }
 
     /// Compiles an expression of any result type.

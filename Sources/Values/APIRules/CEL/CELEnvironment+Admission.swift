@@ -18,9 +18,21 @@ extension CELEnvironment {
         return Self.admissionFunctions.adding(variables)
     }
 
-    private static let admissionFunctions = CELEnvironment(
-        libraries: [CELQuantity.library, CELFormat.library, Self.authorizerLibrary]
-    )
+    /// The environment of a mutation: these variables, the types `Object` and `JSONPatch`, and `jsonpatch.escapeKey`.
+    var mutating: CELEnvironment {
+        var environment = Self.mutationFunctions.adding(self.variables)
+        environment.recordType = { name in
+            if name == PolicyPatch.operationType.name { return PolicyPatch.operationType }
+            return name == "Object" || name.hasPrefix("Object.") ? CELObjectType(name) { _ in .dyn } : nil
+        }
+        return environment
+    }
+
+    private static let admissionLibraries = [
+        CELQuantity.library, CELFormat.library, CELSemver.library, Self.authorizerLibrary,
+    ]
+    private static let admissionFunctions = CELEnvironment(libraries: Self.admissionLibraries)
+    private static let mutationFunctions = CELEnvironment(libraries: Self.admissionLibraries + [PolicyPatch.library])
 
     /// Methods of the values that the variable `authorizer` leads to.
     private static let authorizerLibrary = CELLibrary(

@@ -1,6 +1,8 @@
 package import CEL
 
 extension CELEnvironment {
-    /// The base environment, with the libraries that Kubernetes 1.32 offers everywhere. Each use adds its variables.
-    package static let kubernetes = CELEnvironment(libraries: [CELQuantity.library, CELFormat.library])
+    /// The base environment, with the libraries that Kubernetes offers everywhere. Each use adds its variables.
+    package static let kubernetes = CELEnvironment(libraries: [
+        CELQuantity.library, CELFormat.library, CELSemver.library,
+    ])
 }

@@ -8,7 +8,7 @@ struct CELFormat: CELObject {
     /// The length of an equivalent regular expression for each format, which determines the cost of a check.
     private static let regexSizes: [String: Int] = [
         "dns1123Label": 30, "dns1123Subdomain": 60, "dns1035Label": 30, "qualifiedName": 60, "dns1123LabelPrefix": 30,
-        "dns1123SubdomainPrefix": 60, "dns1035LabelPrefix": 30, "labelValue": 40, "uri": 1_000, "uuid": 80, "byte": 90,
+        "dns1123SubdomainPrefix": 60, "dns1035LabelPrefix": 30, "labelValue": 40, "uri": 1_103, "uuid": 80, "byte": 84,
         "date": 130, "datetime": 130,
     ]
 

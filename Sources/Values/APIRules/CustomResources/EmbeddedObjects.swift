@@ -23,11 +23,7 @@ struct EmbeddedObjects {
             if schema.isEmbedded, let metadata = object["metadata"] {
                 var decoder = MessageJSONDecoder()
                 if let message = try? decoder.decode(metadata, as: MetaV1.ObjectMeta.schema) {
-                    var members = message.jsonValue.object ?? [:]
-                    // Embedded metadata omits an unset `creationTimestamp`; only the store's own output writes it as
-                    // null.
-                    if members["creationTimestamp"] == .null { members["creationTimestamp"] = nil }
-                    object["metadata"] = .object(members)
+                    object["metadata"] = message.jsonValue
                     let path = place.child("metadata")
                     self.unknownFields += decoder.unknownFields.map { path.child($0).name }
                 }
@@ -65,7 +61,7 @@ struct EmbeddedObjects {
         for name in ["apiVersion", "kind"] {
             let path = place.child(name).path
             switch object[name] {
-            case .none: errors.append(.required(path, "must not be empty"))
+            case .none: errors.append(.required(path))
             case .string(""): errors.append(.invalid(path, "", "must not be empty"))
             case .string(let kind) where name == "kind":
                 let faults = NameRules.dns1035Label(kind.lowercased())

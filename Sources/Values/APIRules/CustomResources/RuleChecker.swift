@@ -82,7 +82,8 @@ struct RuleChecker {
             switch rule.program.map({ self.evaluate($0, variables) }) {
             case .success(.success(.bool(true))): continue
             case .success(.success):
-                self.refuse(rule, type: .string(schema.type), variables: variables, at: place)
+                let shown = ["object", "array"].contains(schema.type) ? nil : BadValue(value)
+                self.refuse(rule, value: shown, variables: variables, at: place)
                 continue
             case .success(.failure(let error)): text = self.text(of: error, in: rule)
             case .failure(let error): text = "rule compile error: \(error.report)"
@@ -117,7 +118,7 @@ struct RuleChecker {
 
     private mutating func refuse(
         _ rule: SchemaRule,
-        type: BadValue,
+        value: BadValue?,
         variables: [String: CELValue],
         at place: SchemaPlace
     ) {
@@ -130,8 +131,8 @@ struct RuleChecker {
         switch rule.reason {
         case .required: self.errors.append(.required(path, text))
         case .forbidden: self.errors.append(.forbidden(path, text))
-        case .duplicate: self.errors.append(.duplicate(path, type))
-        default: self.errors.append(.invalid(path, type, text))
+        case .duplicate: self.errors.append(FieldError(.duplicate, path, value, ""))
+        default: self.errors.append(FieldError(.invalid, path, value, text))
         }
     }
 }

@@ -22,7 +22,7 @@ enum RuleDeclarations {
         func hasBreak(_ text: String) -> Bool { text.unicodeScalars.contains { $0 == "\n" || $0 == "\r" } }
         var errors: [FieldError] = []
         func refuse(_ name: String, _ detail: String) {
-            errors.append(.invalid(path.child(name), text(name), "\(name) \(detail)"))
+            errors.append(.invalid(path.child(name), text(name), detail))
         }
         let rule = SchemaRule.trimmed(text("rule"))
         if rule.isEmpty {

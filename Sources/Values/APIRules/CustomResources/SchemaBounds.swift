@@ -21,7 +21,7 @@ struct SchemaBounds {
     init?(_ schema: StructuralSchema, isResource: Bool = false) {
         let rules = schema.rules
         if schema.isIntOrString {
-            self.init(size: Self.contentMax, bytesMin: 1)
+            self.init(size: Self.textMax(rules), bytesMin: 1)
             return
         }
         switch schema.type {

@@ -1,6 +1,8 @@
 internal import Core
+internal import Documents
+internal import KubernetesAPI
 
-/// The string formats that schemas may specify. Unknown formats are ignored.
+/// The formats that schemas may specify. An unknown format is ignored, with a warning when the CRD is written.
 enum SchemaFormat {
     private static let checks: [String: @Sendable (String) -> Bool] = [
         "ipv4": { IPAddress(keepingMapped: $0)?.isIPv4 == true },
@@ -20,14 +22,46 @@ enum SchemaFormat {
         "byte": { Base64.decode($0).0 != nil },
         "hexcolor": Self.isHexColor,
         "bsonobjectid": { $0.utf8.count == 24 && $0.allSatisfy(\.isHexDigit) },
+        "k8sshortname": { NameRules.dnsLabel($0).isEmpty },
+        "k8slongname": { NameRules.dnsSubdomain($0).isEmpty },
         "isbn10": { Self.isISBN10(Self.digits($0)) },
         "isbn13": { Self.isISBN13(Self.digits($0)) },
         "isbn": { Self.isISBN10(Self.digits($0)) || Self.isISBN13(Self.digits($0)) },
     ]
 
+    /// The formats that Kubernetes knows, and for which any string is accepted here.
+    private static let unchecked = ["password", "creditcard", "ssn", "rgbcolor"]
+
     /// True if the string matches the `format`, or the format is unknown.
     static func isValid(_ text: String, _ format: String) -> Bool {
         Self.checks[Self.normalized(format)]?(text) ?? true
+    }
+
+    /// True if a number is within the range of its type's format.
+    static func isInRange(_ value: JSONValue, type: String, format: String) -> Bool {
+        switch (type, format, value) {
+        case ("integer", "int32", _): value.number.flatMap { Int32(exactly: $0) } != nil
+        case ("integer", "int64", .double(let number)): Int64(exactly: number) != nil
+        case ("number", "float", .double(let number)): Float(number).isFinite
+        default: true
+        }
+    }
+
+    /// The formats in a schema, at any depth, that mean nothing for the types that they are given to.
+    static func unrecognized(in schema: JSONValue) -> [String] {
+        let format = schema["format"]?.string ?? ""
+        let isKnown =
+            switch schema["type"]?.string ?? "" {
+            case "", "string":
+                Self.checks[Self.normalized(format)] != nil || Self.unchecked.contains(Self.normalized(format))
+            case "integer": format == "int32" || format == "int64"
+            case "number": format == "float" || format == "double"
+            default: false
+            }
+        var inner = ["items", "not", "additionalProperties"].compactMap { schema[$0] }
+        inner += ["allOf", "anyOf", "oneOf"].flatMap { schema[$0]?.array ?? [] }
+        inner += schema["properties"]?.object?.members.map(\.value) ?? []
+        return (isKnown || format.isEmpty ? [] : [format]) + inner.flatMap(Self.unrecognized)
     }
 
     /// Removes hyphens from a format's name, so that `date-time` and `datetime` are the same.

@@ -23,9 +23,13 @@ extension SchemaValidator {
         }
     }
 
-    mutating func validate(number value: JSONValue, _ rules: SchemaRuleSet, _ place: SchemaPlace) {
+    mutating func validate(number value: JSONValue, _ schema: StructuralSchema, _ place: SchemaPlace) {
         guard let number = value.number else { return }
-        let shown = BadValue(value)
+        let (shown, rules) = (BadValue(value), schema.rules)
+        if let format = rules.format, !SchemaFormat.isInRange(value, type: schema.type, format: format) {
+            let text = "Checked value must be of type \(schema.type) with format \(format) in \(place.name)"
+            self.add(.invalid(FieldPath(), "", text))
+        }
         if let divisor = rules.multipleOf, divisor > 0 {
             let quotient = number / divisor
             if quotient != quotient.rounded() {
@@ -64,26 +68,7 @@ extension BadValue {
         case .integer(let integer): self = .integer(integer)
         case .double(let double): self = .raw(GoNumber.text(double))
         case .string(let string): self = .string(string)
-        case .array, .object: self = .raw(GoSyntax.value(value))
-        }
-    }
-}
-
-extension GoSyntax {
-    /// `map[string]interface {}{"a":1}`, members sorted by name.
-    static func value(_ value: JSONValue) -> String {
-        switch value {
-        case .null: "interface {}(nil)"
-        case .bool(let bool): "\(bool)"
-        case .integer(let integer): "\(integer)"
-        case .double(let double): GoNumber.text(double)
-        case .string(let string): Self.quoted(string)
-        case .array(let elements):
-            "[]interface {}{\(elements.map(Self.value).joined(separator: ", "))}"
-        case .object(let object):
-            "map[string]interface {}{"
-                + object.members.sorted { $0.key < $1.key }
-                .map { "\(Self.quoted($0.key)):\(Self.value($0.value))" }.joined(separator: ", ") + "}"
+        case .array, .object: self = .json(value.sorted)
         }
     }
 }

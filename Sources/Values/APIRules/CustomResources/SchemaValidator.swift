@@ -43,7 +43,7 @@ struct SchemaValidator {
         self.validateCombinations(value, rules: schema.rules, at: place)
         switch value {
         case .string(let text): self.validate(text, rules: schema.rules, at: place)
-        case .integer, .double: self.validate(number: value, schema.rules, place)
+        case .integer, .double: self.validate(number: value, schema, place)
         case .array(let elements): self.validate(elements, schema: schema, at: place, old: old)
         case .object, .bool, .null: break
         }

@@ -40,6 +40,7 @@ struct DefaultTable {
             $0.path = "/"
             $0.scheme = .http
         }
+        self.add(CoreV1.FileKeySelector.self) { $0.optional = false }
         self.add(CoreV1.ObjectFieldSelector.self) { $0.apiVersion = "v1" }
         self.add(CoreV1.PodSpec.self) {
             $0.dnsPolicy = .clusterFirst
@@ -175,6 +176,7 @@ struct DefaultTable {
         }
         self.add(AdmissionRegistrationV1.Rule.self) { $0.scope = .all }
         self.add(AdmissionRegistrationV1.ServiceReference.self) { $0.port = 443 }
+        self.add(AdmissionRegistrationV1.MutatingAdmissionPolicySpec.self) { $0.failurePolicy = .fail }
         self.add(AdmissionRegistrationV1.ValidatingAdmissionPolicySpec.self) { $0.failurePolicy = .fail }
         self.add(AdmissionRegistrationV1.ValidatingWebhook.self) {
             $0.failurePolicy = .fail

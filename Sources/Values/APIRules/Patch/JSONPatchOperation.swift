@@ -30,7 +30,7 @@ struct JSONPatchOperation {
         return operations
     }
 
-    private init(_ object: JSONObject) throws(StatusError) {
+    init(_ object: JSONObject) throws(StatusError) {
         guard let kind = object["op"]?.string.flatMap(Kind.init(rawValue:)),
             let path = object["path"]?.string.flatMap(JSONPointer.init)
         else { throw Patch.unprocessable }

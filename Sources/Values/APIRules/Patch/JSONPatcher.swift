@@ -57,7 +57,7 @@ struct JSONPatcher {
         return value
     }
 
-    private func value(at pointer: JSONPointer) -> JSONValue? {
+    func value(at pointer: JSONPointer) -> JSONValue? {
         pointer.tokens.reduce(Optional(self.document)) { value, token in value.flatMap { Self.child(token, of: $0) } }
     }
 

@@ -23,18 +23,20 @@ extension TableRows {
             Registration.ValidatingAdmissionPolicy.self,
             columns: [.objectName(), .integer("Validations"), "ParamKind", "Age"]
         ) { policy, name, age, _ in
-            let kind = policy.spec.paramKind.map { "\($0.apiVersion)/\($0.kind)" }
-            return [name, .count(policy.spec.validations.count), .string(kind ?? CellText.unset), age]
+            [name, .count(policy.spec.validations.count), .string(policy.spec.paramKindText), age]
         }
         rows.add(
-            Registration.ValidatingAdmissionPolicyBinding.self,
-            columns: [.objectName(), "PolicyName", "ParamRef", "Age"]
-        ) { binding, name, age, _ in
-            let reference = binding.spec.paramRef.map { parameters in
-                let place = parameters.name.orDefault("*")
-                return parameters.namespace.isEmpty ? place : "\(parameters.namespace)/\(place)"
-            }
-            return [name, .string(binding.spec.policyName), .string(reference ?? CellText.unset), age]
+            Registration.MutatingAdmissionPolicy.self,
+            columns: [.objectName(), .integer("Mutations"), "ParamKind", "Age"]
+        ) { policy, name, age, _ in
+            [name, .count(policy.spec.mutations.count), .string(policy.spec.paramKindText), age]
+        }
+        let bindingColumns: [TableColumn] = [.objectName(), "PolicyName", "ParamRef", "Age"]
+        rows.add(Registration.ValidatingAdmissionPolicyBinding.self, columns: bindingColumns) { binding, name, age, _ in
+            [name, .string(binding.spec.policyName), .string(binding.spec.paramRefText), age]
+        }
+        rows.add(Registration.MutatingAdmissionPolicyBinding.self, columns: bindingColumns) { binding, name, age, _ in
+            [name, .string(binding.spec.policyName), .string(binding.spec.paramRefText), age]
         }
         rows.add(
             APIRegistrationV1.APIService.self,
@@ -55,5 +57,23 @@ extension TableRows {
             return [name, .string(status), .string(health?.message ?? ""), .string(health?.error ?? "")]
         }
         rows.addNameAndCreation(APIExtensionsV1.CustomResourceDefinition.self)
+    }
+
+    static func addMigrations(_ rows: inout Registration) {
+        typealias Migration = StorageMigrationV1beta1.StorageVersionMigration
+        rows.add(Migration.self, columns: ["Name", "Resource", "Status"]) { migration, name, _, _ in
+            let stage = [Migration.Stage.failed, .succeeded, .running].first(where: migration.isTrue)
+            return [name, .string(migration.target.description), .string(stage?.rawValue ?? "Unknown")]
+        }
+    }
+}
+
+extension AdmissionPolicySpec {
+    fileprivate var paramKindText: String { self.paramKind.map { "\($0.apiVersion)/\($0.kind)" } ?? CellText.unset }
+}
+
+extension AdmissionBindingSpec {
+    fileprivate var paramRefText: String {
+        self.paramRef.map { "\($0.namespace.orDefault("*"))/\($0.name.orDefault("*"))" } ?? CellText.unset
     }
 }

@@ -1,4 +1,4 @@
-internal import KubernetesAPI
+package import KubernetesAPI
 package import Wire
 
 /// API warnings for valid objects: about fields that are deprecated, have no effect or are misleading.
@@ -9,6 +9,20 @@ package enum ObjectWarnings {
             return Self.name(ObjectMetadata.of(object).name, usage) + Self.ofKind(object, nil)
         }
         return Self.ofKind(object, old)
+    }
+
+    /// Returns the warnings for a write of an object's `status`.
+    package static func texts(ofStatus object: Message) -> [String] { AddressWarnings.texts(ofStatus: object) }
+
+    /// Returns the warning for every request to a deprecated resource; nil for other resources.
+    package static func deprecation(of resource: ResourceDefinition) -> String? {
+        if resource.isOptional, resource.group == "resource.k8s.io" {
+            let since = resource.version == "v1beta1" ? 35 : 36
+            let kind = "\(resource.apiVersion) \(resource.kind)"
+            return "\(kind) is deprecated in v1.\(since)+, unavailable in v1.\(since + 3)+"
+        }
+        guard resource.schema == CoreV1.Endpoints.schema else { return resource.custom?.warning }
+        return "v1 Endpoints is deprecated in v1.33+; use discovery.k8s.io/v1 EndpointSlice"
     }
 
     /// The uses of an object's name that need a DNS label, for kinds whose names need not be one.
@@ -34,9 +48,11 @@ package enum ObjectWarnings {
     private static func ofKind(_ object: Message, _ old: Message?) -> [String] {
         if let (template, path) = Self.template(of: object) {
             // An update repeats the warnings only if it changes the generation.
-            if let old, ObjectMetadata.of(old).generation == ObjectMetadata.of(object).generation { return [] }
+            if let old, ObjectMetadata.of(old).generation == ObjectMetadata.of(object).generation {
+                return Self.historyLimit(object)
+            }
             return Self.indexedJob(object) + PodWarnings.texts(template.metadata, spec: template.spec, at: path)
-                + Self.claimTemplates(object)
+                + Self.claimTemplates(object) + Self.historyLimit(object)
         }
         switch object.schema {
         case CoreV1.Pod.schema:
@@ -45,13 +61,29 @@ package enum ObjectWarnings {
             let pod = CoreV1.Pod(underlying: object)
             return PodWarnings.texts(pod.metadata, spec: pod.spec, at: FieldPath())
         case CoreV1.Service.schema: return ServiceWarnings.texts(CoreV1.Service(underlying: object))
+        case ResourceV1.ResourceSlice.schema:
+            let driver = ResourceV1.ResourceSlice(underlying: object).spec.driver
+            guard driver != driver.lowercased() else { return [] }
+            return ["spec.driver: driver names should be lowercase; \"\(driver)\" contains uppercase characters"]
         case CoreV1.Node.schema:
-            guard !CoreV1.Node(underlying: object).spec.externalID.isEmpty else { return [] }
-            return ["spec.externalID: this field is deprecated, and is unused by Kubernetes"]
+            let spec = CoreV1.Node(underlying: object).spec
+            let unused = ["spec.externalID: this field is deprecated, and is unused by Kubernetes"]
+            return (spec.externalID.isEmpty ? [] : unused)
+                + AddressWarnings.texts(ranges: spec.podCIDRs, at: FieldPath("spec.podCIDRs").index)
+        case CoreV1.Endpoints.schema: return AddressWarnings.texts(CoreV1.Endpoints(underlying: object))
         case DiscoveryV1.EndpointSlice.schema:
-            guard old == nil, DiscoveryV1.EndpointSlice(underlying: object).addressType == .fqdn else { return [] }
+            let slice = DiscoveryV1.EndpointSlice(underlying: object)
+            guard old == nil, slice.addressType == .fqdn else { return AddressWarnings.texts(slice) }
             return ["spec.addressType: FQDN endpoints are deprecated"]
+        case NetworkingV1.NetworkPolicy.schema:
+            return AddressWarnings.texts(NetworkingV1.NetworkPolicy(underlying: object))
+        case CoreV1.ResourceQuota.schema:
+            return old == nil ? Self.quota(CoreV1.ResourceQuota(underlying: object).spec.hard) : []
+        case APIExtensionsV1.CustomResourceDefinition.schema: return DefinitionWarnings.texts(of: object, from: old)
         case Unstructured.Object.schema: return Self.finalizers(of: object, from: old)
+        case StorageV1.CSIDriver.schema:
+            let before = old?.as(StorageV1.CSIDriver.self)?.spec
+            return VolumeWarnings.texts(StorageV1.CSIDriver(underlying: object).spec, from: before)
         case CoreV1.PersistentVolume.schema:
             return VolumeWarnings.texts(CoreV1.PersistentVolume(underlying: object))
         case CoreV1.PersistentVolumeClaim.schema:
@@ -110,6 +142,26 @@ package enum ObjectWarnings {
         return [
             "\(path): In Indexed Jobs with a number of completions higher than 10^5 and a parallelism higher than "
                 + "10^4, Kubernetes might not be able to track completedIndexes when a big number of indexes fail"
+        ]
+    }
+
+    /// Warns about a quota that allows more requests than limits.
+    private static func quota(_ hard: [String: Resource.Quantity]) -> [String] {
+        ["cpu", "memory", "ephemeral-storage"].compactMap { (resource: String) -> String? in
+            let isBare = hard["requests.\(resource)"] == nil && resource != "ephemeral-storage"
+            let name = isBare ? resource : "requests.\(resource)"
+            guard let request = hard[name]?.amount, let limit = hard["limits.\(resource)"]?.amount, request > limit
+            else { return nil }
+            return "ResourceQuota \(name) (\(request)) should be less than limits.\(resource) (\(limit))"
+        }
+    }
+
+    private static func historyLimit(_ object: Message) -> [String] {
+        guard object.schema == AppsV1.StatefulSet.schema,
+            let limit = AppsV1.StatefulSet(underlying: object).spec.revisionHistoryLimit, limit < 0
+        else { return [] }
+        return [
+            "spec.revisionHistoryLimit: a negative value retains all historical revisions; a value >= 0 is recommended"
         ]
     }
 

@@ -9,10 +9,10 @@ extension CELCostEstimator {
 
     /// Returns a value's size, derived from the expression, else from its declaration, else from its type.
     func size(_ node: Node) -> CELSizeEstimate {
-        switch self.checker.bindings.substitute(node.type) {
-        case .bool, .int, .uint, .double, .timestamp, .duration: self.declaredSize(node) ?? .exactly(1)
-        default: self.declaredSize(node) ?? .unknown
-        }
+        if let size = self.declaredSize(node) { return size }
+        var type = self.checker.bindings.substitute(node.type)
+        while case .optional(let held) = type { type = held }
+        return [.bool, .int, .uint, .double, .timestamp, .duration].contains(type) ? .exactly(1) : .unknown
     }
 
     private func declaredSize(_ node: Node) -> CELSizeEstimate? {
@@ -25,9 +25,35 @@ extension CELCostEstimator {
         let all = [target].compactMap(\.self) + arguments
         let type = self.checker.resolve(name, types: all.map(\.type), isMethod: target != nil, at: 0)
         let own =
-            target.map { self.methodCost(name, on: $0, arguments: arguments) } ?? self.functionCost(name, arguments)
+            self.listCost(name, all) ?? target.map { self.methodCost(name, on: $0, arguments: arguments) }
+            ?? self.functionCost(name, arguments)
         let cost = all.reduce(own.cost) { $0.plus($1.cost) }
-        return Node(cost: cost, type: type, size: own.size)
+        var node = Node(cost: cost, type: type, size: own.size)
+        if name == "dyn" { (node.size, node.elementSize) = (self.size(all[0]), all[0].elementSize) }
+        if name == "_+_" { node.elementSize = Self.elementSize(of: all[0], or: all[1]) }
+        return node
+    }
+
+    /// The cost of a function of the extension for lists; nil for any other.
+    private func listCost(_ name: String, _ operands: [Node]) -> (cost: UInt64, size: CELSizeEstimate?)? {
+        func number(_ node: Node) -> UInt64? {
+            guard case .int(let value)? = node.literal else { return nil }
+            return UInt64(clamping: value)
+        }
+        guard let first = operands.first, let last = operands.last else { return nil }
+        var (size, factor) = (self.size(first), 1.0)
+        switch name {
+        case "reverse": break
+        case "lists.range": size = .exactly(number(first) ?? .max)
+        case "slice": size = .exactly((number(last) ?? size.max) &- (number(operands[1]) ?? 0))
+        case "flatten": factor = operands.count == 1 ? 1 : Double(number(last) ?? .max)
+        case "distinct", "sort", CELLists.sortByKeys:
+            let keys = self.checker.matches.compactMap(\.parameters.last)
+            size = self.size(last) * self.size(last)
+            factor = keys.contains(.list(.string)) || keys.contains(.list(.bytes)) ? 2 + Self.tenth : 2
+        default: return nil
+        }
+        return (size.cost(factor).plus(CELCosts.listCall), size)
     }
 
     /// Returns a value's size as Kubernetes' library estimates see it: the declared size, or else unbounded.
@@ -58,7 +84,8 @@ extension CELCostEstimator {
             return (max(left.cost(Self.tenth), types.first == .dyn ? 1 : 0), .init(min: left.min, max: left.max &* 4))
         case "string" where operands.contains(.bytes):
             return (max(left.cost(Self.tenth), least), CELSizeEstimate(min: left.min / 4, max: left.max))
-        case "ip", "isIP", "cidr", "isCIDR", "quantity", "isQuantity": return (left.cost(Self.tenth), nil)
+        case "ip", "isIP", "cidr", "isCIDR", "quantity", "isQuantity", "semver", "isSemver":
+            return (left.cost(Self.tenth), nil)
         case "ip.isCanonical": return (left.cost(2 * Self.tenth), nil)
         case "strings.quote":
             let size = CELSizeEstimate(min: left.min.plus(2), max: left.max.times(2).plus(2))

@@ -1,7 +1,7 @@
 internal import Core
 
 /// Estimates an expression's worst-case cost from the size bounds of its variables (cel-go's `checker/cost.go` as in
-/// Kubernetes 1.32). Kubernetes rejects rules based on this number, so it matches exactly, quirks included.
+/// Kubernetes 1.36). Kubernetes rejects rules based on this number, so it matches exactly, quirks included.
 struct CELCostEstimator {
     /// A value's origin within the variable declarations.
     enum Place {
@@ -19,10 +19,13 @@ struct CELCostEstimator {
         /// The size, if the expression itself determines it.
         var size: CELSizeEstimate?
         var literal: CELValue?
+        /// The size of each element or value, if the expression itself determines it.
+        var elementSize: CELSizeEstimate?
     }
 
     private static let listCost: UInt64 = 10
     private static let mapCost: UInt64 = 30
+    private static let recordCost: UInt64 = 40
 
     var checker: CELTypeChecker
     private let root: CELBounds
@@ -56,6 +59,10 @@ struct CELCostEstimator {
             )
         case .list(let entries): return self.list(entries)
         case .map(let entries): return self.map(entries)
+        case .record(let name, let entries):
+            let cost = entries.reduce(Self.recordCost) { $0.plus(self.estimate($1.value).cost) }
+            return Node(cost: cost, type: self.checker.environment.recordType(name).map { .object($0) } ?? .dyn)
+        case .bind(let name, let value, let body): return self.bind(name, to: self.estimate(value), in: body)
         case .comprehension(let comprehension): return self.comprehend(comprehension)
         case .optionalMap(let target, let name, let body, let isFlat):
             return self.optionalMap(self.estimate(target), name: name, body: body, isFlat: isFlat)
@@ -95,7 +102,7 @@ struct CELCostEstimator {
         let type = self.checker.bindings.substitute(operand.type)
         let found = self.checker.field(field, of: type, isOptional: isOptional, 0)
         guard !isOptional else { return Node(cost: operand.cost.plus(1), type: found) }
-        let place = self.step(from: operand.place) { $0.fields[field] }
+        let place = self.step(from: operand.place) { $0.fields[field] ?? $0.otherFields }
         switch type {
         case .map, .object, .parameter: return Node(cost: operand.cost.plus(1), type: found, place: place)
         default: return Node(cost: operand.cost, type: found, place: place)
@@ -108,37 +115,52 @@ struct CELCostEstimator {
         let type = self.checker.resolve(name, types: [operand.type, index.type], isMethod: false, at: 0)
         guard !isOptional else { return Node(cost: cost, type: type) }
         if case .optional = self.checker.bindings.substitute(operand.type) { return Node(cost: cost, type: type) }
-        return Node(cost: cost, type: type, place: self.step(from: operand.place, \.element))
+        let place = self.step(from: operand.place, \.element)
+        return Node(cost: cost, type: type, place: place, size: operand.elementSize)
     }
 
     private mutating func choose(if condition: UInt64, then first: Node, else second: Node) -> Node {
         let size = self.size(first).union(self.size(second))
         let type = self.checker.resolve("_?_:_", types: [.bool, first.type, second.type], isMethod: false, at: 0)
-        return Node(cost: condition.plus(max(first.cost, second.cost)), type: type, size: size)
+        let cost = condition.plus(max(first.cost, second.cost))
+        return Node(cost: cost, type: type, size: size, elementSize: Self.elementSize(of: first, or: second))
+    }
+
+    static func elementSize(of one: Node, or other: Node) -> CELSizeEstimate? {
+        one.elementSize.flatMap { other.elementSize?.union($0) }
     }
 
     private mutating func list(_ entries: [CELEntry]) -> Node {
         var cost = Self.listCost
         var element: CELType?
+        var sizes = CELSizeEstimate.exactly(0)
         for entry in entries {
             let node = self.estimate(entry.value)
             cost = cost.plus(node.cost)
             element = element ?? node.type
+            sizes = sizes.union(self.size(node))
         }
         let type = CELType.list(element ?? self.checker.freshType())
-        return Node(cost: cost, type: type, size: .exactly(UInt64(entries.count)))
+        return Node(cost: cost, type: type, size: .exactly(UInt64(entries.count)), elementSize: sizes)
     }
 
     private mutating func map(_ entries: [CELEntry]) -> Node {
         var cost = Self.mapCost
         var types: (key: CELType, value: CELType)?
+        var sizes = CELSizeEstimate.exactly(0)
         for entry in entries {
             let (key, value) = (entry.key.map { self.estimate($0) }, self.estimate(entry.value))
             cost = cost.plus(key?.cost ?? 0).plus(value.cost)
             types = types ?? (key?.type ?? .dyn, value.type)
+            sizes = sizes.union(self.size(value))
         }
         let known = types ?? (self.checker.freshType(), self.checker.freshType())
-        return Node(cost: cost, type: .map(known.key, known.value), size: .exactly(UInt64(entries.count)))
+        return Node(
+            cost: cost,
+            type: .map(known.key, known.value),
+            size: .exactly(UInt64(entries.count)),
+            elementSize: sizes
+        )
     }
 
     /// Estimates a comprehension: each iteration costs the same as in cel-go's expansion of the macro into a fold.
@@ -147,13 +169,14 @@ struct CELCostEstimator {
         self.scopes.append(self.variables(comprehension.variables, of: range))
         let predicate = comprehension.predicate.map { self.estimate($0).cost }
         let transform = comprehension.transform.map { self.estimate($0) }
+        let collected = self.size(transform ?? self.variable(comprehension.variables[0])).union(.exactly(0))
         self.scopes.removeLast()
         let element = self.parts(of: range.type).single
         let result: (start: UInt64, round: UInt64, end: UInt64, type: CELType)
         switch comprehension.macro {
         case .all: result = (0, 3, 1, .bool)
         case .exists: result = (0, 4, 1, .bool)
-        case .existsOne, .existsOnePair: result = (0, 2, 2, .bool)
+        case .existsOne: result = (0, 2, 2, .bool)
         case .filter: result = (Self.listCost, 3 + Self.listCost, 1, .list(element))
         case .map, .transformList: result = (Self.listCost, 2 + Self.listCost, 1, .list(transform?.type ?? element))
         case .transformMap, .transformMapEntry: result = (Self.mapCost, 2, 1, .map(.dyn, transform?.type ?? .dyn))
@@ -161,13 +184,14 @@ struct CELCostEstimator {
         let count = self.size(range)
         let round = result.round.plus(predicate ?? 0).plus(transform?.cost ?? 0)
         let cost = range.cost.plus(result.start).plus(result.end).plus(count.max.times(round))
-        return Node(cost: cost, type: result.type, size: count)
+        switch result.type {
+        case .bool: return Node(cost: cost, type: .bool)
+        case .list: return Node(cost: cost, type: result.type, size: count, elementSize: collected)
+        default: return Node(cost: cost, type: result.type, size: count)
+        }
     }
 
     private func variables(_ names: [String], of range: Node) -> [String: Node] {
-        guard self.checker.bindings.substitute(range.type) != .dyn else {
-            return Dictionary(uniqueKeysWithValues: names.map { ($0, Node(cost: 1, type: .dyn)) })
-        }
         let parts = self.parts(of: range.type)
         let elements = self.step(from: range.place, \.element)
         let keys = parts.isList ? Place.lost : self.step(from: range.place, \.key)
@@ -184,19 +208,27 @@ struct CELCostEstimator {
         switch self.checker.bindings.substitute(type) {
         case .list(let element): (.int, element, element, true)
         case .map(let key, let value): (key, value, key, false)
-        default: (.dyn, .dyn, .dyn, true)
+        default: (.dyn, .dyn, .dyn, false)
         }
+    }
+
+    private mutating func bind(_ name: String, to value: Node, in body: CELExpression) -> Node {
+        var variable = value
+        (variable.cost, variable.literal) = (1, nil)
+        self.scopes.append([name: variable])
+        let result = self.estimate(body)
+        self.scopes.removeLast()
+        let cost = value.cost.plus(Self.listCost).plus(result.cost)
+        return Node(cost: cost, type: result.type, size: self.size(result), elementSize: result.elementSize)
     }
 
     /// `target.hasValue() ? optional.of(body with target.value()) : optional.none()`
     private mutating func optionalMap(_ target: Node, name: String, body: CELExpression, isFlat: Bool) -> Node {
         var inner = CELType.dyn
         if case .optional(let value) = self.checker.bindings.substitute(target.type) { inner = value }
-        self.scopes.append([name: Node(cost: 1, type: inner, place: .at(self.root))])
-        let mapped = self.estimate(body)
-        self.scopes.removeLast()
-        let bound = target.cost.plus(1).plus(Self.listCost).plus(mapped.cost).plus(isFlat ? 0 : 1)
+        let mapped = self.bind(name, to: Node(cost: target.cost.plus(1), type: inner), in: body)
+        let bound = mapped.cost.plus(isFlat ? 0 : 1)
         let cost = target.cost.plus(1).plus(max(bound, 1))
-        return Node(cost: cost, type: isFlat ? mapped.type : .optional(mapped.type), size: .unknown)
+        return Node(cost: cost, type: isFlat ? mapped.type : .optional(mapped.type))
     }
 }

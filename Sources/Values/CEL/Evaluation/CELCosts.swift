@@ -1,7 +1,12 @@
+internal import Core
+
 /// The runtime costs of calls (cel-go's `interpreter/runtimecost.go`, Kubernetes' `cel/library/cost.go`).
 enum CELCosts {
     /// The work that a call may do before it has a hidden cost, so that ordinary calls cost what they do in cel-go.
     private static let freeSteps: UInt64 = 1_000
+
+    /// The fixed cost of a call that makes a list.
+    static let listCall: UInt64 = 11
 
     /// Returns the cost of traversing a string `times` times: a tenth of its size for each time, rounded up.
     static func tenths(_ size: UInt64, times: UInt64 = 1) -> UInt64 { (size * times + 9) / 10 }
@@ -34,14 +39,35 @@ enum CELCosts {
             return Self.tenths(first + 1) * (((sizes.count > 1 ? sizes[1] : 0) + 3) / 4)
         case "isSorted", "sum", "min", "max", "indexOf", "lastIndexOf": return Self.traversal(arguments[0])
         case "url", "isURL", "lowerAscii", "upperAscii", "substring", "trim", "cidr", "isIP", "isCIDR", "ip",
-            "quantity", "isQuantity", "strings.quote", "format":
+            "quantity", "isQuantity", "semver", "isSemver", "jsonpatch.escapeKey", "strings.quote", "format":
             return Self.tenths(first)
         case "replace", "split", "ip.isCanonical": return Self.tenths(first, times: 2)
         // `join` is charged afterwards, by the size of its result.
         case "join": return 0
         case "sets.contains", "sets.intersects": return 1 + first * last
         case "sets.equivalent": return 1 + 2 * first * last
+        case "lists.range", "slice", "reverse", "flatten", "distinct", "sort", CELLists.sortByKeys:
+            return Self.listWork(of: name, arguments).plus(Self.listCall)
         default: return 1
+        }
+    }
+
+    /// The part of a list function's cost that grows with its input. It is known before the list is made, so that
+    /// `lists.range` cannot take more memory than the limit pays for.
+    private static func listWork(of name: String, _ arguments: [CELValue]) -> UInt64 {
+        let size = UInt64(arguments[0].size)
+        switch (name, arguments[arguments.count - 1]) {
+        case ("lists.range", .int(let count)): return UInt64(clamping: count)
+        case ("flatten", .int(let depth)): return size.times(UInt64(clamping: depth))
+        case ("slice", .int(let end)):
+            guard case .int(let start) = arguments[1], start >= 0, start <= end, end <= size else { return 1 }
+            return UInt64(end - start)
+        case ("distinct", .list(let keys)), ("sort", .list(let keys)), (CELLists.sortByKeys, .list(let keys)):
+            switch keys.first {
+            case .string?, .bytes?: return size.times(size).times(21) / 10
+            default: return size.times(size).times(2)
+            }
+        default: return size
         }
     }
 
@@ -73,8 +99,11 @@ enum CELCosts {
         switch name {
         case "_==_", "_!=_": walked = Self.smallestSize(among: arguments, atMost: most)
         case "@in", "sets.contains", "sets.equivalent", "sets.intersects", "indexOf", "lastIndexOf", "strings.quote",
-            "isSorted", "sum", "min", "max":
+            "isSorted", "sum", "min", "max", "flatten":
             walked = sizes().max() ?? 0
+        case "distinct", "sort", CELLists.sortByKeys:
+            walked = (sizes().last ?? 0) * UInt64(max(1, arguments[0].size / 10))
+        case "optional.unwrap", "unwrapOpt": walked = UInt64(arguments[0].size)
         case "_+_":
             // cel-go joins lists without copying them, which makes it cheap to double one again and again.
             if case .list(let left)? = arguments.first, case .list(let right)? = arguments.last {

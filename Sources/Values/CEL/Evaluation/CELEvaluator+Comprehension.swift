@@ -9,7 +9,7 @@ extension CELEvaluator {
         switch comprehension.macro {
         case .all: return try self.quantify(comprehension, rounds, decisive: false, roundCost: 3)
         case .exists: return try self.quantify(comprehension, rounds, decisive: true, roundCost: 4)
-        case .existsOne, .existsOnePair: return try self.existsOne(comprehension, rounds)
+        case .existsOne: return try self.existsOne(comprehension, rounds)
         case .map, .filter, .transformList: return try self.collect(comprehension, rounds)
         case .transformMap, .transformMapEntry: return try self.collectMap(comprehension, rounds)
         }

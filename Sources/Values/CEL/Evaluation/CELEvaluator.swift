@@ -4,6 +4,8 @@ internal import Core
 struct CELEvaluator {
     let program: CELProgram
     private var variables: [String: CELValue]
+    /// The errors of names that `cel.bind` could not give a value.
+    private var unbound: [String: CELEvaluationError] = [:]
     let costLimit: UInt64
     private(set) var cost: UInt64 = 0
 
@@ -15,6 +17,7 @@ struct CELEvaluator {
 
     private static let listCost: UInt64 = 10
     private static let mapCost: UInt64 = 30
+    private static let recordCost: UInt64 = 40
 
     mutating func spend(_ units: UInt64) throws(CELEvaluationError) {
         self.cost = self.cost.plus(units)
@@ -43,7 +46,9 @@ struct CELEvaluator {
             guard case .bool(let isTrue) = try self.evaluate(condition) else { throw .noSuchOverload }
             return try self.evaluate(isTrue ? first : second)
         case .list(let entries): return try self.list(entries)
-        case .map(let entries): return try self.map(entries)
+        case .map(let entries): return .map(try self.map(entries, cost: Self.mapCost))
+        case .record(let name, let entries): return try self.record(name, entries: entries)
+        case .bind(let name, let value, let body): return try self.bind(name, to: value, in: body)
         case .comprehension(let comprehension): return try self.comprehend(comprehension)
         case .optionalMap(let target, let name, let body, let isFlat):
             guard case .optional(let value) = try self.evaluate(target) else { throw .noSuchOverload }
@@ -74,11 +79,27 @@ struct CELEvaluator {
         return try self.evaluate(expression)
     }
 
+    /// Evaluates `cel.bind`. An error of the value counts only where the body reads it.
+    private mutating func bind(_ name: String, to value: CELExpression, in body: CELExpression)
+        throws(CELEvaluationError) -> CELValue
+    {
+        let hidden = (self.variables[name], self.unbound[name])
+        defer { (self.variables[name], self.unbound[name]) = hidden }
+        do throws(CELEvaluationError) {
+            self.variables[name] = try self.evaluate(value)
+        } catch {
+            if error.isFinal { throw error }
+            (self.variables[name], self.unbound[name]) = (nil, error)
+        }
+        return try self.evaluate(body)
+    }
+
     private mutating func variable(_ name: String) throws(CELEvaluationError) -> CELValue {
         if let value = self.variables[name] {
             try self.spend(1)
             return value
         }
+        if let error = self.unbound[name] { throw error }
         guard CELFunctions.types[name] != nil else { throw .noSuchAttribute(name) }
         return .type(name)
     }
@@ -117,8 +138,12 @@ struct CELEvaluator {
         return .list(values)
     }
 
-    private mutating func map(_ entries: [CELEntry]) throws(CELEvaluationError) -> CELValue {
-        try self.spend(Self.mapCost)
+    private mutating func record(_ name: String, entries: [CELEntry]) throws(CELEvaluationError) -> CELValue {
+        .object(CELRecord(typeName: name, fields: try self.map(entries, cost: Self.recordCost)))
+    }
+
+    private mutating func map(_ entries: [CELEntry], cost: UInt64) throws(CELEvaluationError) -> CELMap {
+        try self.spend(cost)
         var map = CELMap()
         for entry in entries {
             guard let keyExpression = entry.key else { continue }
@@ -131,6 +156,6 @@ struct CELEvaluator {
             guard case .optional(let held) = value else { throw .noSuchOverload }
             if let held { map[key: key] = held }
         }
-        return .map(map)
+        return map
     }
 }

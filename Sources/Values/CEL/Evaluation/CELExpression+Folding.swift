@@ -35,6 +35,8 @@ extension CELExpression {
             .conditional(condition.folded, first.folded, second.folded)
         case .list(let entries): Self.list(entries.map(Self.folded))
         case .map(let entries): Self.map(entries.map(Self.folded))
+        case .record(let name, let entries): .record(name, entries.map(Self.folded))
+        case .bind(let name, let value, let body): .bind(name, value.folded, body.folded)
         case .comprehension(let comprehension): .comprehension(Self.folded(comprehension))
         case .optionalMap(let target, let name, let body, let isFlat):
             .optionalMap(target.folded, name, body.folded, isFlat: isFlat)

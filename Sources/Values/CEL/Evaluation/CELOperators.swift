@@ -39,6 +39,9 @@ enum CELOperators {
         case ("dyn", _): return value
         case ("optional.of", _): return .optional(value)
         case ("optional.ofNonZeroValue", _): return .optional(value.isZero ? nil : value)
+        case ("optional.unwrap", .list(let elements)):
+            return try CELLists.call("unwrapOpt", on: elements, arguments: [])
+        case ("lists.range", .int(let count)): return .list((0..<max(count, 0)).map { .int($0) })
         case ("strings.quote", .string(let text)): return .string(CELFormatText.quote(text))
         case ("ip", .string), ("isIP", .string), ("ip.isCanonical", .string), ("cidr", .string), ("isCIDR", .string):
             return try CELNetworks.call(name, value)

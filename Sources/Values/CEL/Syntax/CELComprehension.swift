@@ -2,9 +2,8 @@
 struct CELComprehension: Sendable {
     enum Macro: String, Sendable {
         case all, exists
-        case existsOne = "exists_one"
+        case existsOne
         case map, filter
-        case existsOnePair = "existsOne"
         case transformList, transformMap, transformMapEntry
 
         /// The macro's arity with this many variables; nil when there is no such form.
@@ -12,7 +11,7 @@ struct CELComprehension: Sendable {
             switch (self, variables) {
             case (.all, 1), (.exists, 1), (.existsOne, 1), (.filter, 1): 2...2
             case (.map, 1): 2...3
-            case (.all, 2), (.exists, 2), (.existsOnePair, 2): 3...3
+            case (.all, 2), (.exists, 2), (.existsOne, 2): 3...3
             case (.transformList, 2), (.transformMap, 2), (.transformMapEntry, 2): 3...4
             default: nil
             }

@@ -18,6 +18,10 @@ struct CELExpression: Sendable {
         case conditional(CELExpression, CELExpression, CELExpression)
         case list([CELEntry])
         case map([CELEntry])
+        /// `Name{field: value}`. The keys of the entries are string literals.
+        case record(String, [CELEntry])
+        /// `cel.bind(name, value, body)`.
+        case bind(String, CELExpression, CELExpression)
         case comprehension(CELComprehension)
         /// `target.optMap(name, body)`, or `optFlatMap`.
         case optionalMap(CELExpression, String, CELExpression, isFlat: Bool)
@@ -28,6 +32,15 @@ struct CELExpression: Sendable {
     var offset: Int
     /// The height of the subtree, which bounds the evaluator's recursion.
     var height: Int
+
+    /// The text of a name followed by plain selections, such as `Object.spec`; nil for anything else.
+    var qualifiedName: String? {
+        switch self.kind {
+        case .name(let name): name
+        case .select(let operand, let field, isOptional: false): operand.qualifiedName.map { "\($0).\(field)" }
+        default: nil
+        }
+    }
 
     /// True for a name followed by selections and indices, which cel-go counts as one attribute.
     var isAttribute: Bool {

@@ -31,6 +31,9 @@ extension CELParser {
                 } else {
                     operand = try self.node(.select(operand, name, isOptional: isOptional), at: start, parts: [operand])
                 }
+            } else if case .mark("{") = self.token, let type = operand.qualifiedName {
+                try self.advance()
+                operand = try self.record(type, at: start)
             } else {
                 return operand
             }
@@ -39,13 +42,8 @@ extension CELParser {
 
     /// Returns the name of the type that a selection spells, such as `net.IP`; nil if it selects a field.
     private static func typeName(_ operand: CELExpression, _ last: String) -> String? {
-        var name = last
-        var operand = operand
-        while case .select(let inner, let field, isOptional: false) = operand.kind, operand.height <= 2 {
-            (name, operand) = ("\(field).\(name)", inner)
-        }
-        guard case .name(let first) = operand.kind, CELFunctions.types["\(first).\(name)"] != nil else { return nil }
-        return "\(first).\(name)"
+        guard operand.height <= 2, let first = operand.qualifiedName else { return nil }
+        return CELFunctions.types["\(first).\(last)"] == nil ? nil : "\(first).\(last)"
     }
 
     private mutating func primary(isNegative: Bool) throws(CELSyntaxError) -> CELExpression {
@@ -110,6 +108,21 @@ extension CELParser {
         return try self.node(.map(entries), at: start, parts: entries.flatMap { [$0.key, $0.value].compactMap { $0 } })
     }
 
+    private mutating func record(_ type: String, at start: Int) throws(CELSyntaxError) -> CELExpression {
+        var entries: [CELEntry] = []
+        while try !self.take("}") {
+            let isOptional = try self.take("?")
+            guard case .name(let name) = self.token else { throw self.unexpected("IDENTIFIER") }
+            try self.advance()
+            let key = try self.node(.literal(.string(name)), at: self.offset, parts: [])
+            try self.expect(":")
+            entries.append(CELEntry(key: key, value: try self.expression(), isOptional: isOptional))
+            if try self.take("}") { break }
+            try self.expect(",")
+        }
+        return try self.node(.record(type, entries), at: start, parts: entries.map(\.value))
+    }
+
     private func function(
         _ name: String,
         arguments: [CELExpression],
@@ -150,7 +163,16 @@ extension CELParser {
             let kind = CELExpression.Kind.optionalMap(target, variable, arguments[1], isFlat: isFlat)
             return try self.node(kind, at: start, parts: [target, arguments[1]])
         }
-        guard let macro = CELComprehension.Macro(rawValue: name) else { return nil }
+        if name == "bind", arguments.count == 3, case .name("cel") = target.kind,
+            self.declarations.isFunction("cel.bind")
+        {
+            let variable = try self.simpleName(arguments[0], "cel.bind() variable names must be simple identifiers")
+            return try self.node(.bind(variable, arguments[1], arguments[2]), at: start, parts: arguments)
+        }
+        if name == "sortBy", arguments.count == 2 { return try self.sort(target, by: arguments, at: start) }
+        guard let macro = CELComprehension.Macro(rawValue: name == "exists_one" ? "existsOne" : name) else {
+            return nil
+        }
         for count in 1...2 where macro.arguments(variables: count)?.contains(arguments.count) == true {
             var variables: [String] = []
             for argument in arguments.prefix(count) {
@@ -172,6 +194,17 @@ extension CELParser {
             return try self.node(.comprehension(comprehension), at: start, parts: [target] + arguments)
         }
         return nil
+    }
+
+    /// Expands `list.sortBy(x, key)`: the list is evaluated once, mapped to its keys, and sorted by them.
+    private func sort(_ target: CELExpression, by arguments: [CELExpression], at start: Int) throws(CELSyntaxError)
+        -> CELExpression
+    {
+        let variable = "@unsorted"
+        let list = try self.node(.name(variable), at: start, parts: [])
+        let keys = try self.method("map", of: list, arguments: arguments, at: start)
+        let sorted = try self.method(CELLists.sortByKeys, of: list, arguments: [keys], at: start)
+        return try self.node(.bind(variable, target, sorted), at: start, parts: [target, sorted])
     }
 
     private func simpleName(_ expression: CELExpression, _ complaint: String) throws(CELSyntaxError) -> String {

@@ -1,5 +1,6 @@
 extension CELDeclarations {
-    /// cel-go's string (version 2) and set extensions, and Kubernetes' list and regular expression libraries.
+    /// cel-go's extensions for strings (version 2), lists (version 3) and sets, and Kubernetes' libraries for lists
+    /// and regular expressions.
     static let extensions = """
         .charAt(string, int) string
         .indexOf(string, string) int | (string, string, int) int
@@ -21,15 +22,22 @@ extension CELDeclarations {
         .sum(list(int)) int | (list(uint)) uint | (list(double)) double | (list(duration)) duration
         .find(string, string) string
         .findAll(string, string) list(string) | (string, string, int) list(string)
+        lists.range(int) list(int)
+        .slice(list(A), int, int) list(A)
+        .flatten(list(list(A))) list(A) | (list(dyn), int) list(dyn)
+        .reverse(list(A)) list(A)
+        .distinct(list(A)) list(A)
+        .sort\(Self.ordered { "list(\($0))" })
+        .\(CELLists.sortByKeys)\(Self.ordered(after: "list(A), ") { _ in "list(A)" })
         .isSorted\(Self.ordered { _ in "bool" })
         .min\(Self.ordered { $0 })
         .max\(Self.ordered { $0 })
         """
 
     /// Overloads over lists of each type that has an order.
-    private static func ordered(_ result: (String) -> String) -> String {
+    private static func ordered(after target: String = "", _ result: (String) -> String) -> String {
         ["int", "uint", "double", "bool", "duration", "timestamp", "string", "bytes"]
-            .map { "(list(\($0))) \(result($0))" }.joined(separator: " | ")
+            .map { "(\(target)list(\($0))) \(result($0))" }.joined(separator: " | ")
     }
 
     /// Kubernetes' libraries for addresses, networks and URLs.

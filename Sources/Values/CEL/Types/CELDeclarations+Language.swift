@@ -53,6 +53,10 @@ extension CELDeclarations {
         optional.none() optional(A)
         optional.of(A) optional(A)
         optional.ofNonZeroValue(A) optional(A)
+        optional.unwrap(list(optional(A))) list(A)
+        .unwrapOpt(list(optional(A))) list(A)
+        .first(list(A)) optional(A)
+        .last(list(A)) optional(A)
         .value(optional(A)) A
         .hasValue(optional(A)) bool
         .or(optional(A), optional(A)) optional(A)

@@ -2,6 +2,8 @@
 package struct CELEnvironment: Sendable {
     /// The types of the variables, by name.
     package var variables: [String: CELType]
+    /// Returns the type that `Name{field: value}` constructs; nil if expressions cannot construct one of that name.
+    package var recordType: @Sendable (String) -> CELObjectType? = { _ in nil }
     private(set) var declarations: CELDeclarations
     private(set) var functions: [String: CELLibrary.Function]
 

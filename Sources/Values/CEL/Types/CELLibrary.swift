@@ -3,6 +3,9 @@
 package struct CELLibrary: Sendable {
     package typealias Function = @Sendable ([CELValue]) throws(CELEvaluationError) -> CELValue
 
+    /// Enables the macro `cel.bind(name, value, body)`.
+    package static let bindings = CELLibrary(declarations: "cel.bind(A, A, B) B")
+
     /// The declarations, in the text format of `CELDeclarations`.
     package let declarations: String
     /// The implementations by name. Each is called only with values of the declared types.

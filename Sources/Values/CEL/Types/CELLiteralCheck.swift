@@ -71,6 +71,8 @@ extension CELExpression {
         case .all(let parts), .any(let parts): parts
         case .conditional(let condition, let first, let second): [condition, first, second]
         case .list(let entries), .map(let entries): entries.flatMap { [$0.key, $0.value].compactMap { $0 } }
+        case .record(_, let entries): entries.map(\.value)
+        case .bind(_, let value, let body): [value, body]
         case .comprehension(let comprehension):
             [comprehension.range] + [comprehension.predicate, comprehension.transform].compactMap { $0 }
         case .optionalMap(let target, _, let body, _): [target, body]

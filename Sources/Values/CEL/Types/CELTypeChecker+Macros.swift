@@ -4,21 +4,36 @@ extension CELTypeChecker {
         var joined: CELType?
         var found: [(type: CELType, offset: Int)] = []
         for (expression, isOptional) in elements {
-            let offset = expression.offset
-            var type = self.bindings.substitute(self.check(expression))
-            if isOptional {
-                if case .optional(let inner) = type {
-                    type = inner
-                } else if type != .dyn, type != .error {
-                    type = self.fail("expected type 'optional_type(dyn)' but found '\(type.shown)'", offset)
-                }
-            }
-            found.append((type, offset))
+            let type = self.entryType(expression, isOptional: isOptional)
+            found.append((type, expression.offset))
             joined =
                 joined.map { self.bindings.assign($0, from: type) ? CELTypeBindings.general($0, type) : .dyn } ?? type
         }
         self.aggregates.append((found, isMap))
         return joined ?? self.freshType()
+    }
+
+    /// The type that an entry of a literal contributes. For one marked with `?`, it is what the optional holds.
+    private mutating func entryType(_ expression: CELExpression, isOptional: Bool) -> CELType {
+        let type = self.bindings.substitute(self.check(expression))
+        guard isOptional, type != .dyn, type != .error else { return type }
+        if case .optional(let inner) = type { return inner }
+        return self.fail("expected type 'optional_type(dyn)' but found '\(type.shown)'", expression.offset)
+    }
+
+    mutating func record(_ name: String, entries: [CELEntry], at offset: Int) -> CELType {
+        guard let record = self.environment.recordType(name) else {
+            return self.fail("undeclared reference to '\(name)' (in container '')", offset)
+        }
+        for entry in entries {
+            guard let key = entry.key, case .string(let field)? = key.literal else { continue }
+            let given = self.entryType(entry.value, isOptional: entry.isOptional)
+            let wanted = self.field(field, of: .object(record), isOptional: false, key.offset)
+            guard !self.bindings.assign(wanted, from: given) else { continue }
+            let text = "expected type of field '\(field)' is '\(wanted.shown)' but provided type is '\(given.shown)'"
+            _ = self.fail(text, key.offset)
+        }
+        return .object(record)
     }
 
     mutating func map(_ entries: [CELEntry]) -> CELType {
@@ -61,7 +76,7 @@ extension CELTypeChecker {
 
     private mutating func result(_ macro: CELComprehension.Macro, element: CELType, key: CELType) -> CELType {
         switch macro {
-        case .all, .exists, .existsOne, .existsOnePair: return .bool
+        case .all, .exists, .existsOne: return .bool
         case .map, .filter, .transformList: return .list(element)
         case .transformMap: return .map(key, element)
         case .transformMapEntry:

@@ -46,6 +46,10 @@ struct CELTypeChecker {
             return self.resolve("_?_:_", types: types, isMethod: false, at: expression.offset)
         case .list(let entries): return .list(self.join(entries.map { ($0.value, $0.isOptional) }))
         case .map(let entries): return self.map(entries)
+        case .record(let name, let entries): return self.record(name, entries: entries, at: expression.offset)
+        case .bind(let name, let value, let body):
+            let type = self.check(value)
+            return self.check(body, with: [name: type])
         case .comprehension(let comprehension): return self.comprehend(comprehension, expression.offset)
         case .optionalMap(let target, let name, let body, let isFlat):
             return self.optionalMap(target, name: name, body: body, isFlat: isFlat, at: expression.offset)

@@ -46,6 +46,7 @@ package indirect enum CELValue: Sendable {
         case .list(let elements): elements.count
         case .map(let map): map.count
         case .object(let object): object.size
+        case .optional(let value?): value.size
         default: 1
         }
     }
@@ -61,6 +62,7 @@ package indirect enum CELValue: Sendable {
                 sum += 1 + (map[key: key]?.deepSize(atMost: most - sum) ?? 0)
             }
         case .optional(let value?): sum = value.deepSize(atMost: most)
+        case .object(let record as CELRecord): sum = CELValue.map(record.fields).deepSize(atMost: most)
         default: sum = UInt64(self.size)
         }
         return sum
@@ -80,6 +82,7 @@ package indirect enum CELValue: Sendable {
         case .map(let map): map.count == 0
         case .duration(let duration): duration.nanoseconds == 0
         case .optional(let value): value == nil
+        case .object(let record as CELRecord): record.fields.count == 0
         case .timestamp, .object, .type: false
         }
     }

@@ -1,7 +1,7 @@
 internal import Wire
 
 extension ResourceTable {
-    /// The served resources of Kubernetes 1.32, and metrics-server's, in the order of discovery.
+    /// The served resources of Kubernetes 1.36, and metrics-server's, in the order of discovery.
     static let builtIn: (groups: [APIGroupDefinition], resources: [ResourceDefinition]) = {
         let table = ResourceTable()
         table.addCore()
@@ -26,6 +26,7 @@ extension ResourceTable {
         table.addResource()
         table.addScheduling()
         table.addStorage()
+        table.addStorageMigration()
         return (table.groups, table.entries.map { $0.definition })
     }()
 
@@ -52,7 +53,7 @@ extension ResourceTable {
         self.clusterScoped("persistentvolumes", CoreV1.PersistentVolume.schema).shortNames("pv")
             .stored(hash: "HN/zwEC+JgM=").status(resetting: "spec")
         self.namespaced("pods", CoreV1.Pod.schema).shortNames("po").categories("all")
-            .stored(hash: "xPOwRZ+Yhw8=").deletesGracefully()
+            .stored(hash: "xPOwRZ+Yhw8=").generation(bumpedBy: "spec").deletesGracefully()
             .subresource("attach", kind: CoreV1.PodAttachOptions.schema, verbs: [.create, .get])
             .subresource("binding", kind: CoreV1.Binding.schema, verbs: [.create])
             .subresource("ephemeralcontainers")
@@ -61,7 +62,7 @@ extension ResourceTable {
             .subresource("log", verbs: [.get])
             .subresource("portforward", kind: CoreV1.PodPortForwardOptions.schema, verbs: [.create, .get])
             .proxy(options: CoreV1.PodProxyOptions.schema)
-            .subresource("resize", feature: .inPlacePodVerticalScaling)
+            .subresource("resize")
             .status(resetting: "spec", "metadata.deletionTimestamp", "metadata.ownerReferences")
         self.namespaced("podtemplates", CoreV1.PodTemplate.schema)
             .stored(hash: "LIXB2x4IFpk=").generation(bumpedBy: "template")
@@ -84,6 +85,12 @@ extension ResourceTable {
     private func addAdmissionRegistration() {
         typealias Admission = AdmissionRegistrationV1
         self.group("admissionregistration.k8s.io", version: "v1", priority: 16700)
+        self.clusterScoped("mutatingadmissionpolicies", Admission.MutatingAdmissionPolicy.schema)
+            .categories("api-extensions").stored(hash: "LYmCf+UMVdg=").requiresResourceVersion()
+            .generation(bumpedBy: "spec")
+        self.clusterScoped("mutatingadmissionpolicybindings", Admission.MutatingAdmissionPolicyBinding.schema)
+            .categories("api-extensions").stored(hash: "90V5FRZZ3Zg=").requiresResourceVersion()
+            .generation(bumpedBy: "spec")
         self.clusterScoped("mutatingwebhookconfigurations", Admission.MutatingWebhookConfiguration.schema)
             .categories("api-extensions").stored(hash: "Sqi0GUgDaX0=").requiresResourceVersion()
             .generation(bumpedBy: "webhooks")
@@ -105,7 +112,7 @@ extension ResourceTable {
             .shortNames("crd", "crds").categories("api-extensions")
             .stored(hash: "jfWCUB31mvA=", prefix: "apiextensions.k8s.io/customresourcedefinitions", isJSON: true)
             .requiresResourceVersion().generation(bumpedBy: "spec")
-            .status(resetting: "metadata", "spec")
+            .status(resetting: "spec")
     }
 
     private func addAPIRegistration() {
@@ -170,8 +177,8 @@ extension ResourceTable {
             .shortNames("csr").stored(hash: "95fRKMXA+00=").resets("spec")
             .subresource("approval", resetting: ["spec", "status.certificate"]).status(resetting: "spec")
         self.group("certificates.k8s.io", version: "v1alpha1", priority: 17300, versionPriority: 1, isPreferred: false)
-        self.clusterScoped("clustertrustbundles", CertificatesV1alpha1.ClusterTrustBundle.schema)
-            .behind(.clusterTrustBundle).stored(hash: "XGGGW2kGm+w=").requiresResourceVersion()
+        self.clusterScoped("clustertrustbundles", CertificatesV1beta1.ClusterTrustBundle.schema)
+            .behind(.clusterTrustBundle).stored(hash: "v5yhuVertL4=").requiresResourceVersion()
     }
 
     private func addCoordination() {
@@ -212,8 +219,11 @@ extension ResourceTable {
             .stored(hash: "l/iqIbDgFyQ=").generation(bumpedBy: "spec")
         self.namespaced("ingresses", NetworkingV1.Ingress.schema).shortNames("ing")
             .stored(hash: "39NQlfNR+bo=", prefix: "ingress").generation(bumpedBy: "spec").status(resetting: "spec")
+        self.clusterScoped("ipaddresses", NetworkingV1.IPAddress.schema).shortNames("ip").stored(hash: "3f/plJFChNE=")
         self.namespaced("networkpolicies", NetworkingV1.NetworkPolicy.schema).shortNames("netpol")
             .stored(hash: "YpfwF18m1G8=").generation(bumpedBy: "spec")
+        self.clusterScoped("servicecidrs", NetworkingV1.ServiceCIDR.schema)
+            .stored(hash: "gNLvruQhW2g=").status(resetting: "metadata", "spec")
     }
 
     private func addNode() {
@@ -239,15 +249,26 @@ extension ResourceTable {
     }
 
     private func addResource() {
-        self.group("resource.k8s.io", version: "v1beta1", priority: 16200, versionPriority: 9)
-        self.clusterScoped("deviceclasses", ResourceV1beta1.DeviceClass.schema).behind(.dynamicResourceAllocation)
-            .stored(hash: "OgEE055Fbnc=").generation(bumpedBy: "spec")
-        self.namespaced("resourceclaims", ResourceV1beta1.ResourceClaim.schema).behind(.dynamicResourceAllocation)
-            .stored(hash: "RnQSwRxMnsw=").status(resetting: "spec")
-        self.namespaced("resourceclaimtemplates", ResourceV1beta1.ResourceClaimTemplate.schema)
-            .behind(.dynamicResourceAllocation).stored(hash: "F6aZtQPvFlU=")
-        self.clusterScoped("resourceslices", ResourceV1beta1.ResourceSlice.schema).behind(.dynamicResourceAllocation)
-            .stored(hash: "7r9IQQZblMY=").generation(bumpedBy: "spec")
+        for (version, priority) in [("v1", Int32(21)), ("v1beta2", 15), ("v1beta1", 9)] {
+            let (group, isStable) = ("resource.k8s.io", version == "v1")
+            func served(_ stored: MessageSchema) -> MessageSchema {
+                let kind = GroupVersionKind(group: group, version: version, kind: stored.shortName)
+                return ResourceRegistry.schema(of: kind) ?? stored
+            }
+            let (classes, slices) = (ResourceV1.DeviceClass.schema, ResourceV1.ResourceSlice.schema)
+            let (claims, templates) = (ResourceV1.ResourceClaim.schema, ResourceV1.ResourceClaimTemplate.schema)
+            self.group(group, version: version, priority: 16200, versionPriority: priority, isPreferred: isStable)
+            self.clusterScoped("deviceclasses", served(classes)).optional(!isStable)
+                .stored(hash: "Yk2PTc1Ybxk=", as: classes).generation(bumpedBy: "spec")
+            self.namespaced("resourceclaims", served(claims)).optional(!isStable)
+                .stored(hash: "wgAZaHcZxUg=", as: claims).status(resetting: "metadata", "spec")
+            self.namespaced("resourceclaimtemplates", served(templates)).optional(!isStable)
+                .stored(hash: "TuzjC49aUfM=", as: templates)
+            self.clusterScoped("resourceslices", served(slices)).optional(!isStable)
+                .stored(hash: "KsC072WgaEY=", as: slices).generation(bumpedBy: "spec")
+        }
+        self.clusterScoped("devicetaintrules", ResourceV1beta2.DeviceTaintRule.schema).behind(.draDeviceTaintRules)
+            .stored(hash: "i+85+TcIKpA=").generation(bumpedBy: "spec").status(resetting: "metadata", "spec")
     }
 
     private func addScheduling() {
@@ -268,7 +289,14 @@ extension ResourceTable {
         self.clusterScoped("volumeattachments", StorageV1.VolumeAttachment.schema)
             .stored(hash: "tJx/ezt6UDU=").requiresResourceVersion().status(resetting: "metadata", "spec")
         self.group("storage.k8s.io", version: "v1beta1", priority: 16800, versionPriority: 9, isPreferred: false)
-        self.clusterScoped("volumeattributesclasses", StorageV1beta1.VolumeAttributesClass.schema).shortNames("vac")
-            .behind(.volumeAttributesClass).stored(hash: "Bl3MtjZ/n/s=")
+        self.clusterScoped("volumeattributesclasses", StorageV1.VolumeAttributesClass.schema).shortNames("vac")
+            .stored(hash: "tIjydgKBC5w=")
+    }
+
+    private func addStorageMigration() {
+        self.group("storagemigration.k8s.io", version: "v1beta1", priority: 15800, versionPriority: 9)
+        self.clusterScoped("storageversionmigrations", StorageMigrationV1beta1.StorageVersionMigration.schema)
+            .behind(.storageVersionMigrator).stored(hash: "pCjmmKOkLy4=").requiresResourceVersion()
+            .status(resetting: "metadata", "spec")
     }
 }

@@ -70,12 +70,6 @@ extension StatusError {
         return StatusError(.invalid, message, details: details)
     }
 
-    /// The error for an action on a custom resource whose CRD is being deleted.
-    package static func terminating(_ resource: GroupResource, _ action: String) -> StatusError {
-        let message = "\(action) not allowed while custom resource definition is terminating"
-        return StatusError(.methodNotAllowed, message, details: .of(resource, ""))
-    }
-
     /// 405 Method Not Allowed: the resource does not support the action.
     package static func methodNotSupported(_ resource: GroupResource, _ action: String) -> StatusError {
         let message = "\(action) is not supported on resources of kind \"\(resource)\""

@@ -8,6 +8,7 @@ internal import Transport
 final class AuditRecord: Sendable {
     private struct State {
         var impersonated: User?
+        var constraint: String?
         var body: [UInt8] = []
         var isComplete = false
     }
@@ -24,8 +25,9 @@ final class AuditRecord: Sendable {
     }
 
     /// Records the user that the request impersonates.
-    func impersonates(_ user: User) {
-        self.state.withLock { $0.impersonated = user }
+    /// - Parameter constraint: the verb that allowed it, unless that is the unconstrained `impersonate`.
+    func impersonates(_ user: User, constraint: String?) {
+        self.state.withLock { ($0.impersonated, $0.constraint) = (user, constraint) }
     }
 
     /// Records the request body if the audit level includes it.
@@ -52,6 +54,7 @@ final class AuditRecord: Sendable {
             "user": Self.json(self.request.user),
         ]
         if let user = state.impersonated { event["impersonatedUser"] = Self.json(user) }
+        if let verb = state.constraint { event["authenticationMetadata"] = ["impersonationConstraint": .string(verb)] }
         if !self.sources.isEmpty { event["sourceIPs"] = .array(self.sources.map(JSONValue.string)) }
         if let agent = self.request.headers.first("user-agent") {
             event["userAgent"] = .string(String(decoding: agent.utf8.prefix(1024), as: UTF8.self))

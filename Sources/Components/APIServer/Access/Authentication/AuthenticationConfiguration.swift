@@ -1,10 +1,10 @@
 internal import Documents
 internal import KubernetesAPI
 
-/// An `AuthenticationConfiguration` file (`apiserver.config.k8s.io/v1beta1`): JWT authenticators and the paths open to
+/// An `AuthenticationConfiguration` file (`apiserver.config.k8s.io/v1`): JWT authenticators and the paths open to
 /// anonymous requests.
 package struct AuthenticationConfiguration: Sendable {
-    private static let versions: Set<String> = ["apiserver.config.k8s.io/v1beta1", "apiserver.config.k8s.io/v1alpha1"]
+    private static let versions = Set(["v1", "v1beta1", "v1alpha1"].map { "apiserver.config.k8s.io/\($0)" })
 
     /// The identity providers.
     package let issuers: [OpenIDIssuer]
@@ -57,6 +57,11 @@ package struct AuthenticationConfiguration: Sendable {
             let value = GoSyntax.quoted(about.value["audienceMatchPolicy"]?.string ?? "")
             let detail = "audienceMatchPolicy must be MatchAny for multiple audiences"
             throw about.child("audienceMatchPolicy").error("Invalid value: \(value): \(detail)")
+        }
+        // There is no egress proxy, so both networks are reached directly.
+        if let network = about.optional("egressSelectorType"), !["controlplane", "cluster"].contains(network) {
+            let detail = "egress selector must be either controlplane or cluster"
+            throw about.child("egressSelectorType").error("Invalid value: \(GoSyntax.quoted(network)): \(detail)")
         }
         var issuer = OpenIDIssuer(url: url, audiences: audiences)
         issuer.usernamePrefix = ""
@@ -132,7 +137,7 @@ package struct AuthenticationConfiguration: Sendable {
             throw field.error("Invalid value: claim and expression can't both be set")
         }
         if expression != nil, prefix != nil {
-            throw field.child("prefix").error("Invalid value: prefix can't be set when expression is set")
+            throw field.child("prefix").error("Invalid value: may not be specified when expression is set")
         }
         if claim != nil, isPrefixed, prefix == nil {
             let detail = "prefix is required when claim is set. It can be set to an empty string to disable prefixing"
@@ -146,7 +151,8 @@ package struct AuthenticationConfiguration: Sendable {
         guard let username = issuer.mapping.username, username.contains("claims.email") else { return }
         let texts =
             [username] + issuer.mapping.extra.map(\.expression) + issuer.mapping.claimRules.map(\.expression)
-        guard !texts.contains(where: { $0.contains("claims.email_verified") }) else { return }
+        guard !texts.contains(where: { $0.contains("claims.email_verified") || $0.contains("claims.?email_verified") })
+        else { return }
         let detail =
             "claims.email_verified must be used in claimMappings.username.expression or "
             + "claimMappings.extra[*].valueExpression or claimValidationRules[*].expression when claims.email is used "

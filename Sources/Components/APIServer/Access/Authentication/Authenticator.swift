@@ -52,10 +52,12 @@ struct Authenticator: Sendable {
     /// CA may no longer be trusted, since the connection was made.
     private func user(ofCertificate der: [UInt8]) -> User? {
         let now = self.clock.now()
-        guard let certificate = self.certificates?.value.verify(der: der, at: now), !certificate.commonName.isEmpty
+        guard let certificate = self.certificates?.value.verify(der: der, at: now), !certificate.commonName.isEmpty,
+            certificate.userUIDs.count <= 1, certificate.userUIDs != [""]
         else { return nil }
         self.expiries.record(certificate.notAfter - now)
         var user = User(name: certificate.commonName, groups: certificate.organizations)
+        user.uid = certificate.userUIDs.first ?? ""
         user.extra[User.credentialID] = ["X509SHA256=" + certificate.fingerprint]
         if !user.groups.contains(User.authenticatedGroup) { user.groups.append(User.authenticatedGroup) }
         return user

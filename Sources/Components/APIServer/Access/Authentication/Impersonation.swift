@@ -2,55 +2,75 @@ internal import Core
 internal import KubernetesAPI
 internal import Transport
 
-/// Lets a user impersonate another, if it is authorized to.
+/// Lets a user impersonate another, if it is authorized to. Nothing is cached, so a revocation acts at once.
 struct Impersonation: Sendable {
-    private static let accountPrefix = "system:serviceaccount:"
     private static let extraPrefix = "impersonate-extra-"
 
-    let authorizer: any Authorizer
+    private let authorizer: any Authorizer
+    private let allowsConstrained: Bool
+    private let attempts: Tally
+    private let questions: Tally
 
-    /// The impersonated user; the requester itself if there is no impersonation.
+    init(authorizer: any Authorizer, features: FeatureGates, metrics: MetricRegistry) {
+        self.authorizer = authorizer
+        self.allowsConstrained = features.has(.constrainedImpersonation)
+        self.attempts = Tally("attempts", about: "requests to impersonate", in: metrics)
+        self.questions = Tally("authorization_attempts", about: "authorization checks for impersonation", in: metrics)
+    }
+
+    /// The impersonated user, which is also noted for the audit log; the requester if there is no impersonation.
+    /// - Throws: the refusal of the narrowest mode, if none allows it.
     func user(of request: ServerRequest) async throws -> User {
-        let headers = request.headers
-        let groups = headers.all("impersonate-group")
-        let extra = Self.extra(headers)
-        guard let name = headers.first("impersonate-user"), !name.isEmpty else {
-            guard groups.isEmpty, extra.isEmpty, headers.first("impersonate-uid") == nil else {
-                throw StatusError.badRequest("requested attributes without impersonating a user")
+        guard let wanted = try Self.wanted(request.headers) else { return request.user }
+        let start = SystemWallClock().steady()
+        let modes = self.allowsConstrained ? ImpersonationMode.constrained(for: request.user, as: wanted) : []
+        var refusals: [StatusError] = []
+        for mode in modes + [.legacy] {
+            if let refusal = try await self.refusal(of: request, as: wanted, in: mode) {
+                refusals.append(refusal)
+                continue
             }
-            return request.user
+            self.attempts.record(mode, isAllowed: true, since: start)
+            let user = mode.completed(wanted)
+            request.notes.audit?.impersonates(user, constraint: mode == .legacy ? nil : mode.verb)
+            return user
         }
-        var user = User(name: name, uid: headers.first("impersonate-uid") ?? "", groups: groups, extra: extra)
-        try await self.check(Self.question(of: name), request)
-        for group in groups { try await self.check(("", "groups", "", group, ""), request) }
-        if !user.uid.isEmpty {
-            try await self.check(("authentication.k8s.io", "uids", "", user.uid, ""), request)
-        }
-        for (key, values) in extra.sorted(by: { $0.key < $1.key }) {
-            for value in values {
-                try await self.check(("authentication.k8s.io", "userextras", "", value, key), request)
-            }
-        }
-        if groups.isEmpty, let account = Self.account(name) {
-            user.groups = ["system:serviceaccounts", "system:serviceaccounts:\(account.namespace)"]
-        }
-        let isKnown = name != User.anonymousName && !user.groups.contains(User.authenticatedGroup)
-        if isKnown { user.groups.append(User.authenticatedGroup) }
-        if name == User.anonymousName, groups.isEmpty { user.groups = User.anonymous.groups }
-        return user
+        self.attempts.record(nil, isAllowed: false, since: start)
+        throw refusals[0]
     }
 
-    private typealias Target = (group: String, resource: String, namespace: String, name: String, subresource: String)
-
-    private static func question(of name: String) -> Target {
-        if let account = Self.account(name) { return ("", "serviceaccounts", account.namespace, account.name, "") }
-        return ("", "users", "", name, "")
+    private func refusal(of request: ServerRequest, as wanted: User, in mode: ImpersonationMode) async throws
+        -> StatusError?
+    {
+        for step in mode.questions(for: AuthorizationRequest(request), as: wanted) {
+            switch step {
+            case .failure(let refusal): return refusal
+            case .success(let question):
+                let start = SystemWallClock().steady()
+                let decision = try await self.authorizer.decide(question)
+                self.questions.record(mode, isAllowed: decision.isAllowed, since: start)
+                guard decision.isAllowed else { return question.forbidden(decision.reason) }
+            }
+        }
+        return nil
     }
 
-    private static func account(_ name: String) -> (namespace: String, name: String)? {
-        guard name.hasPrefix(Self.accountPrefix) else { return nil }
-        let parts = name.dropFirst(Self.accountPrefix.count).split(separator: ":", maxSplits: 1)
-        return parts.count == 2 ? (String(parts[0]), String(parts[1])) : nil
+    private static func wanted(_ headers: HTTPHeaders) throws(StatusError) -> User? {
+        let user = User(
+            name: headers.first("impersonate-user") ?? "",
+            uid: headers.first("impersonate-uid") ?? "",
+            groups: headers.all("impersonate-group"),
+            extra: Self.extra(headers)
+        )
+        guard user.name.isEmpty else { return user }
+        if user.uid.isEmpty, user.groups.isEmpty, user.extra.isEmpty { return nil }
+        func braced(_ parts: [String]) -> String { parts.isEmpty ? "(nil)" : "{\(parts.joined(separator: ", "))}" }
+        func list(_ values: [String]) -> String { "[]string" + braced(values.map(GoSyntax.quoted)) }
+        let extra = user.extra.sorted { $0.key < $1.key }.map { "\(GoSyntax.quoted($0.key)):\(list($0.value))" }
+        throw .badRequest(
+            "requested &user.DefaultInfo{Name:\"\", UID:\(GoSyntax.quoted(user.uid)), Groups:\(list(user.groups)), "
+                + "Extra:map[string][]string\(braced(extra))} without impersonating a user name"
+        )
     }
 
     private static func extra(_ headers: HTTPHeaders) -> [String: [String]] {
@@ -61,15 +81,29 @@ struct Impersonation: Sendable {
         }
         return extra
     }
+}
 
-    private func check(_ target: Target, _ request: ServerRequest) async throws {
-        var question = AuthorizationRequest(user: request.user, verb: "impersonate")
-        question.group = target.group
-        question.resource = target.resource
-        question.namespace = target.namespace
-        question.name = target.name
-        question.subresource = target.subresource
-        let decision = try await self.authorizer.decide(question)
-        guard decision.isAllowed else { throw question.forbidden(decision.reason) }
+extension Impersonation {
+    /// The count and the durations of one kind of decision.
+    private struct Tally: Sendable {
+        private let counts: Metric<Int>
+        private let durations: Metric<Histogram>
+
+        init(_ name: String, about subject: String, in metrics: MetricRegistry) {
+            let (name, labels) = ("apiserver_impersonation_\(name)", ["decision", "mode"])
+            self.counts = metrics.counter("\(name)_total", help: "Number of \(subject).", labels: labels)
+            self.durations = metrics.histogram(
+                "\(name)_duration_seconds",
+                help: "Time to decide \(subject).",
+                labels: labels,
+                bounds: Histogram.bounds(from: 0.001, factor: 2, count: 15)
+            )
+        }
+
+        func record(_ mode: ImpersonationMode?, isAllowed: Bool, since start: Instant) {
+            let labels = [isAllowed ? "allowed" : "denied", mode?.rawValue ?? ""]
+            self.counts.add(to: labels)
+            self.durations.record(SystemWallClock().steady() - start, for: labels)
+        }
     }
 }

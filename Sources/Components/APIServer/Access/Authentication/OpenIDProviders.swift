@@ -21,6 +21,23 @@ struct OpenIDProviders: TokenVerifier {
         return nil
     }
 
+    /// Adds when each provider's keys were last fetched, and their digest.
+    /// - Parameter server: the digest of this server's identity.
+    func writeMetrics(server: String, to writer: inout MetricsWriter) {
+        var (times, sets): ([(labels: String, Int)], [(labels: String, Int)]) = ([], [])
+        for provider in self.providers.value {
+            let (fetches, issuer) = (provider.fetches, HashText.sha256(provider.issuer.url))
+            let labels = MetricsWriter.labels(["apiserver_id_hash": server, "jwt_issuer_hash": issuer]) + ","
+            for (result, time) in fetches.times {
+                times.append((labels + MetricsWriter.label("result", result), Int(time.secondsSinceEpoch)))
+            }
+            if let hash = fetches.hash { sets.append((labels + MetricsWriter.label("hash", hash), 1)) }
+        }
+        let prefix = "apiserver_authentication_jwt_authenticator_jwks_fetch_last_"
+        writer.add(prefix + "timestamp_seconds", .gauge, "Time of the latest fetch of an issuer's keys.", times)
+        writer.add(prefix + "key_set_info", .gauge, "Digest of an issuer's latest keys.", sets)
+    }
+
     /// Replaces the providers. The keys of each new provider are fetched first; if that fails, nothing changes.
     /// - Throws: the error from setting up or contacting a new provider.
     func replace(by issuers: [OpenIDIssuer]) async throws {

@@ -10,7 +10,16 @@ internal import Transport
 /// Authenticates the tokens of one OpenID Connect provider. Its keys are fetched when they are first needed, and again
 /// when a token is signed with an unknown key.
 final class OpenIDTokens: TokenVerifier {
+    /// What the metrics say about the fetches of keys.
+    struct Fetches {
+        /// The time of the latest fetch by its result, `success` or `failure`.
+        var times: [String: Instant] = [:]
+        /// The digest of the latest key set.
+        var hash: String?
+    }
+
     private struct Cache {
+        var fetches = Fetches()
         var keys: OpenIDKeys?
         /// The time the keys were fetched, on the monotonic clock.
         var fetchedAt: Instant?
@@ -38,6 +47,8 @@ final class OpenIDTokens: TokenVerifier {
         self.servers = servers
         self.clock = clock
     }
+
+    var fetches: Fetches { self.cache.withLock { $0.fetches } }
 
     func verify(_ token: String, audiences: [String]) async throws -> Authentication? {
         guard let claims = TokenText.claims(of: token), claims["iss"]?.string == self.issuer.url else { return nil }
@@ -74,11 +85,13 @@ final class OpenIDTokens: TokenVerifier {
                 keys = try await self.fetch()
             } catch {
                 self.servers.logger.failed(to: "fetch OIDC keys", self.issuer.url, cause: error)
+                self.cache.withLock { $0.fetches.times["failure"] = self.clock.now() }
                 throw error
             }
             self.servers.logger.succeeded(to: "fetch OIDC keys", self.issuer.url)
             self.cache.withLock { cache in
                 cache.keys = keys
+                cache.fetches.times["success"] = self.clock.now()
                 cache.fetchedAt = now
             }
             return keys
@@ -143,7 +156,9 @@ final class OpenIDTokens: TokenVerifier {
         guard document["issuer"]?.string == self.issuer.url, let place = document["jwks_uri"]?.string else {
             throw StatusError.internalError("OIDC discovery for \(self.issuer.url): issuer mismatch")
         }
-        return try await OpenIDKeys(json: Self.withAlgorithms(try await self.get(place)))
+        let set = try await self.get(place)
+        self.cache.withLock { $0.fetches.hash = HashText.sha256(set.text) }
+        return try await OpenIDKeys(json: Self.withAlgorithms(set))
     }
 
     private func get(_ url: String) async throws -> JSONValue {

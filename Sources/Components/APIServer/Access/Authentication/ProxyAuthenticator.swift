@@ -7,7 +7,15 @@ struct ProxyAuthenticator: Sendable {
     private let configuration: ProxyAuthentication
     let authorities: Replaceable<ClientCertificateVerifier>
 
-    init(_ configuration: ProxyAuthentication) throws {
+    /// - Throws: `ConfigurationError` if any holder of a client certificate could pass for the proxy.
+    init(_ configuration: ProxyAuthentication, clientAuthoritiesPEM: String?) throws {
+        let clients = Set(PEMBlock.all(in: clientAuthoritiesPEM ?? ""))
+        if configuration.allowedNames.isEmpty, !clients.isDisjoint(with: PEMBlock.all(in: configuration.authorityPEM)) {
+            throw ConfigurationError(
+                description: "--requestheader-client-ca-file and --client-ca-file share a certificate, so every client "
+                    + "could act as any user: name the proxy in --requestheader-allowed-names"
+            )
+        }
         self.configuration = configuration
         self.authorities = Replaceable(try ClientCertificateVerifier(authoritiesPEM: configuration.authorityPEM))
     }

@@ -10,10 +10,11 @@ struct User: Hashable, Sendable {
     static let mastersGroup = "system:masters"
     /// The key among the extras that identifies the token or client certificate of a request.
     static let credentialID = "authentication.kubernetes.io/credential-id"
+    static let unauthenticatedGroup = "system:unauthenticated"
     static let authenticatedGroup = "system:authenticated"
 
     /// The user of unauthenticated requests.
-    static let anonymous = User(name: Self.anonymousName, groups: ["system:unauthenticated"])
+    static let anonymous = User(name: Self.anonymousName, groups: [Self.unauthenticatedGroup])
 
     var isAnonymous: Bool { self.name == Self.anonymousName }
 }

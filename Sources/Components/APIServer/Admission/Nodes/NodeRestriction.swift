@@ -1,3 +1,4 @@
+internal import Identity
 internal import KubernetesAPI
 internal import Wire
 
@@ -6,6 +7,8 @@ struct NodeRestriction: AdmissionStep {
     private static let leaseNamespace = "kube-node-lease"
 
     let stored: StoredObjects
+    let authorizer: any Authorizer
+    let features: FeatureGates
 
     var seesParts: Bool { true }
 
@@ -34,7 +37,7 @@ struct NodeRestriction: AdmissionStep {
                 throw attributes.forbidden("can only access CSINode with the same name as the requesting node")
             }
         case GroupResource(group: "resource.k8s.io", resource: "resourceslices"):
-            guard (attributes.old ?? attributes.object).as(ResourceV1beta1.ResourceSlice.self)?.spec.nodeName == node
+            guard (attributes.old ?? attributes.object).as(ResourceV1.ResourceSlice.self)?.spec.nodeName == node
             else {
                 let verb =
                     attributes.operation == .create ? "create" : attributes.operation == .delete ? "delete" : "update"
@@ -42,6 +45,8 @@ struct NodeRestriction: AdmissionStep {
                     "can only \(verb) ResourceSlice with the same NodeName as the requesting node"
                 )
             }
+        case GroupResource(group: "certificates.k8s.io", resource: "certificatesigningrequests"):
+            try Self.admitSigningRequest(node, attributes)
         default: break
         }
     }
@@ -68,6 +73,14 @@ struct NodeRestriction: AdmissionStep {
             }
             guard attributes.object.objectMeta.labels == pod.metadata.labels else {
                 throw attributes.forbidden("node \(quoted) cannot update labels through pod status")
+            }
+            // The claims that a pod's status names are those that its node may read.
+            let status = CoreV1.Pod(underlying: attributes.object).status
+            guard status.resourceClaimStatuses == pod.status.resourceClaimStatuses else {
+                throw attributes.forbidden("node \(quoted) cannot update resource claim statues")
+            }
+            guard status.extendedResourceClaimStatus == pod.status.extendedResourceClaimStatus else {
+                throw attributes.forbidden("node \(quoted) cannot update extended resource claim status")
             }
         default: throw Self.unexpected(attributes)
         }
@@ -114,6 +127,9 @@ struct NodeRestriction: AdmissionStep {
         guard pod.spec.nodeName == node else {
             throw attributes.forbidden("node requested token bound to a pod scheduled on a different node")
         }
+        guard self.features.has(.serviceAccountNodeAudienceRestriction) else { return }
+        try await NodeAudiences(stored: self.stored, authorizer: self.authorizer)
+            .check(request.spec.audiences, for: pod, in: attributes)
     }
 
     private func admitMirror(_ node: String, pod: CoreV1.Pod, attributes: AdmissionAttributes) async throws {
@@ -150,22 +166,21 @@ struct NodeRestriction: AdmissionStep {
         guard itself.metadata.uid == owner.uid else {
             throw attributes.forbidden("node \(node) UID mismatch: expected \(owner.uid) got \(itself.metadata.uid)")
         }
-        if let kind = Self.referenceKind(pod.spec) {
+        if let kind = pod.spec.firstAPIReference {
             throw attributes.forbidden("node \(quoted) can not create pods that reference \(kind)")
         }
     }
 
-    /// Names a kind of object that the pod references, and so would let its node read; nil if there is none.
-    private static func referenceKind(_ spec: CoreV1.PodSpec) -> String? {
-        if !spec.serviceAccountName.isEmpty { return "a service account" }
-        let references = PodReferences(spec)
-        if !references.secrets.isEmpty { return "secrets" }
-        if !references.configMaps.isEmpty { return "configmaps" }
-        if !spec.resourceClaims.isEmpty { return "resourceclaims" }
-        if references.usesTrustBundles { return "clustertrustbundles" }
-        let sources = spec.volumes.map(\.volumeSource)
-        let hasClaims = sources.contains { $0.persistentVolumeClaim != nil || $0.ephemeral != nil }
-        return hasClaims ? "persistentvolumeclaims" : nil
+    /// A node may ask for the certificates of a kubelet only in its own name.
+    private static func admitSigningRequest(_ node: String, _ attributes: AdmissionAttributes) throws {
+        guard attributes.operation == .create,
+            let spec = attributes.object(as: CertificatesV1.CertificateSigningRequest.self)?.spec,
+            ["kubernetes.io/kubelet-serving", "kubernetes.io/kube-apiserver-client-kubelet"].contains(spec.signerName)
+        else { return }
+        let request = try? CertificateRequest(pem: String(decoding: spec.request, as: UTF8.self))
+        guard request?.commonName == attributes.user.name else {
+            throw attributes.forbidden("can only create a node CSR with CN=system:node:\(node)")
+        }
     }
 
     private static func admitNode(_ node: String, _ attributes: AdmissionAttributes) throws {
@@ -187,6 +202,10 @@ struct NodeRestriction: AdmissionStep {
         }
         guard new.spec.taints == old.spec.taints else {
             throw attributes.forbidden("node \(quoted) is not allowed to modify taints")
+        }
+        // An owner that does not exist would have the Node collected, and it could register again without its taints.
+        guard new.metadata.ownerReferences == old.metadata.ownerReferences else {
+            throw attributes.forbidden("node \(quoted) is not allowed to modify ownerReferences")
         }
         let labels = NodeLabels.forbidden(new.metadata.labels, from: old.metadata.labels)
         guard labels.isEmpty else {

@@ -7,8 +7,18 @@ struct PolicyEvaluation: Sendable {
     /// The maximum length of a `messageExpression` result; a longer one is not shown.
     private static let messageMax = 5 * 1024
 
-    let policy: CompiledPolicy
-    let programs: ProgramCache
+    let policy: CompiledPolicy<AdmissionRegistrationV1.ValidatingAdmissionPolicy>
+
+    struct Validation: Sendable {
+        var source: AdmissionRegistrationV1.Validation
+        var condition: PolicyExpression
+        var message: PolicyExpression?
+    }
+
+    struct Rules: Sendable {
+        var validations: [Validation]
+        var annotations: [(key: String, value: PolicyExpression)]
+    }
 
     /// The result of the evaluation.
     struct Outcome: Sendable {
@@ -21,26 +31,20 @@ struct PolicyEvaluation: Sendable {
     }
 
     func evaluate(_ input: ExpressionInput) async throws -> Outcome {
-        let conditions = MatchConditions(
-            conditions: self.policy.policy.spec.matchConditions,
-            hasParams: self.policy.policy.spec.paramKind != nil,
-            ignoresFailures: self.policy.ignoresFailures,
-            programs: self.programs
-        )
-        switch try await conditions.evaluate(input) {
+        switch try await self.policy.conditions.evaluate(input) {
         case .doesNotMatch: return Outcome()
         case .failed(let text): return Outcome(refusals: self.failure(text, 0))
         case .matches: break
         }
-        var run = Run(policy: self.policy, input: input)
+        var run = PolicyRun(policy: self.policy, input: input)
         var outcome = Outcome()
         do {
-            var results: [Result<CELValue, Fault>] = []
-            for validation in self.policy.validations {
-                results.append(try await run.value(validation.condition, validation.source.expression))
+            var results: [Result<CELValue, PolicyRun.Fault>] = []
+            for validation in self.policy.rules.validations {
+                results.append(try await run.value(validation.condition))
             }
             for (index, result) in results.enumerated() {
-                let validation = self.policy.validations[index]
+                let validation = self.policy.rules.validations[index]
                 switch result {
                 case .failure(let fault): outcome.refusals += self.failure(fault.text, index)
                 case .success(.bool(true)): break
@@ -50,8 +54,10 @@ struct PolicyEvaluation: Sendable {
                     outcome.refusals.append(refusal)
                 }
             }
-            var notes = Run(policy: self.policy, input: input)
-            for annotation in self.policy.annotations { try await self.note(annotation, run: &notes, into: &outcome) }
+            var notes = PolicyRun(policy: self.policy, input: input)
+            for annotation in self.policy.rules.annotations {
+                try await self.note(annotation, run: &notes, into: &outcome)
+            }
         } catch is ExpressionBudget.Spent {
             return Outcome(refusals: self.failure(ExpressionBudget.Spent.text, 0))
         }
@@ -64,11 +70,11 @@ struct PolicyEvaluation: Sendable {
 
     /// The failure message: from `messageExpression`, else `message`, else the failed expression.
     private static func message(
-        _ validation: CompiledPolicy.Validation,
-        _ run: inout Run
+        _ validation: Validation,
+        _ run: inout PolicyRun
     ) async throws -> String {
         if let program = validation.message,
-            case .success(.string(let text)) = try await run.value(program, validation.source.messageExpression)
+            case .success(.string(let text)) = try await run.value(program)
         {
             let message = text.withoutOuterBlanks
             let isShown = !message.isEmpty && message.utf8.count <= Self.messageMax && !message.contains("\n")
@@ -79,11 +85,11 @@ struct PolicyEvaluation: Sendable {
     }
 
     private func note(
-        _ annotation: CompiledPolicy.Annotation,
-        run: inout Run,
+        _ annotation: (key: String, value: PolicyExpression),
+        run: inout PolicyRun,
         into outcome: inout Outcome
     ) async throws {
-        switch try await run.value(annotation.value, annotation.expression) {
+        switch try await run.value(annotation.value) {
         case .failure(let fault):
             if !self.policy.ignoresFailures { outcome.annotationFaults.append(fault.text) }
         case .success(.string(let text)):
@@ -92,41 +98,9 @@ struct PolicyEvaluation: Sendable {
         case .success(.null): break
         case .success(let value):
             outcome.annotationFaults.append(
-                "valueExpression '\(annotation.expression)' resulted in unsupported return type: \(value.typeName). "
+                "valueExpression '\(annotation.value.text)' resulted in unsupported return type: \(value.typeName). "
                     + "Return type must be either string or null."
             )
-        }
-    }
-
-    /// An error evaluating an expression.
-    struct Fault: Error {
-        var text: String
-    }
-
-    /// Expressions that share variables and a budget.
-    private struct Run {
-        private let input: ExpressionInput
-        private let variables: PolicyVariables
-        private var budget = ExpressionBudget(CELProgram.objectCostLimit)
-
-        init(policy: CompiledPolicy, input: ExpressionInput) {
-            self.variables = PolicyVariables(policy.variables, input: input.values)
-            self.input = policy.variables.isEmpty ? input : input.adding("variables", .object(self.variables))
-        }
-
-        /// - Throws: `ExpressionBudget.Spent`, or an error that aborts the request.
-        mutating func value(
-            _ program: CompiledPolicy.Compiled,
-            _ text: String
-        ) async throws -> Result<CELValue, Fault> {
-            switch program {
-            case .failure(let fault): return .failure(Fault(text: "compilation error: \(fault.text)"))
-            case .success(let program):
-                let outcome = try await self.input.evaluate(program)
-                try self.budget.spend(self.variables.takeCost())
-                try self.budget.spend(outcome.cost)
-                return outcome.result.mapError { Fault(text: "expression '\(text)' resulted in error: \($0)") }
-            }
         }
     }
 }

@@ -1,5 +1,3 @@
-internal import APIRules
-internal import CEL
 internal import KubernetesAPI
 internal import Wire
 
@@ -14,8 +12,8 @@ struct PolicyParameters: Sendable {
 
     /// The storage codec of a policy's `paramKind`; nil when the policy has none.
     /// - Throws: `Fault` when there is no such kind.
-    func codec(_ policy: AdmissionRegistrationV1.ValidatingAdmissionPolicy) throws(Fault) -> StorageCodec? {
-        guard let kind = policy.spec.paramKind else { return nil }
+    func codec(_ kind: AdmissionRegistrationV1.ParamKind?) throws(Fault) -> StorageCodec? {
+        guard let kind else { return nil }
         let name = GroupVersionKind(apiVersion: kind.apiVersion, kind: kind.kind)
         guard let definition = self.stored.resources.resource(of: name), let codec = self.stored.codec(of: definition)
         else {
@@ -25,14 +23,14 @@ struct PolicyParameters: Sendable {
         return codec
     }
 
-    /// Returns the parameters to evaluate a policy with; a single null if the policy or the binding has none.
+    /// Returns the parameters to evaluate a policy with; a single nil if the policy or the binding has none.
     func values(
         _ codec: StorageCodec?,
-        binding: AdmissionRegistrationV1.ValidatingAdmissionPolicyBinding,
+        reference: AdmissionRegistrationV1.ParamRef?,
         kind: AdmissionRegistrationV1.ParamKind?,
         namespace: String
-    ) async throws -> [CELValue] {
-        guard let codec, let kind, let reference = binding.spec.paramRef else { return [.null] }
+    ) async throws -> [Message?] {
+        guard let codec, let kind, let reference else { return [nil] }
         let isNamespaced = codec.definition.isNamespaced
         if !isNamespaced, !reference.namespace.isEmpty {
             throw Fault(text: "paramRef.namespace must not be provided for a cluster-scoped `paramKind`")
@@ -59,6 +57,6 @@ struct PolicyParameters: Sendable {
         }
         let wanted = GroupVersionKind(apiVersion: kind.apiVersion, kind: kind.kind)
         let schema = self.stored.resources.resource(of: wanted)?.schema ?? codec.definition.schema
-        return found.map { CELValue(VersionConversion.convert($0, to: schema)) }
+        return found.map { VersionConversion.convert($0, to: schema) }
     }
 }

@@ -14,13 +14,14 @@ struct MutatingWebhooks: AdmissionStep {
     func admit(_ attributes: inout AdmissionAttributes) async throws {
         let hooks = WebhookHook.all(self.configurations.all)
         guard !hooks.isEmpty else { return }
-        attributes.reinvocation.webhooksBegin(with: attributes.object)
-        for hook in hooks where attributes.reinvocation.admits(hook) {
+        attributes.reinvocation.webhooks.begin(with: attributes.object)
+        for hook in hooks where attributes.reinvocation.webhooks.admits(hook) {
             let before = attributes.object
             guard try await self.ask(hook, &attributes) else { continue }
-            attributes.reinvocation.wasAsked(hook, hasChanged: attributes.object != before)
+            if attributes.object != before { attributes.reinvocation.webhooks.noteMutation() }
+            if hook.isReinvoked { attributes.reinvocation.webhooks.remember(hook) }
         }
-        attributes.reinvocation.webhooksEnd(with: attributes.object)
+        attributes.reinvocation.webhooks.end(with: attributes.object)
     }
 
     /// Returns true if the webhook was called.
@@ -32,7 +33,7 @@ struct MutatingWebhooks: AdmissionStep {
         guard let response, !response.patch.isEmpty else { return true }
         do {
             let patch = try JSONParser.parse(response.patch)
-            guard patch != [] else { return true }
+            guard patch != [], patch != .null else { return true }
             guard attributes.operation != .delete else {
                 throw StatusError.internalError(
                     "admission webhook \(GoSyntax.quoted(hook.name)) attempted to modify the object, which is not "
@@ -56,16 +57,6 @@ struct MutatingWebhooks: AdmissionStep {
     ) throws {
         let asked = attributes.shown(attributes.object, as: definition)
         let original = try JSONParser.parse(MessageJSONEncoder.encode(asked))
-        let patched = try Patch.json(patch, to: original)
-        // What a hook adds to a custom resource is subject to its schema, too.
-        if let custom = attributes.call.definition.custom, asked.unstructured != nil {
-            var unknown: [String] = []
-            attributes.object = try custom.read(patched, unknownFields: &unknown)
-            return
-        }
-        var decoder = MessageJSONDecoder()
-        var changed = try decoder.decode(patched, as: asked.schema)
-        ObjectRules.setDefaults(&changed)
-        attributes.object = VersionConversion.convert(changed, to: attributes.object.schema)
+        try attributes.replaceObject(by: try Patch.json(patch, to: original), as: definition)
     }
 }

@@ -100,6 +100,12 @@ struct WebhookDispatcher: Sendable {
                     + "\"\(response.patchType ?? .unset)\""
             )
         }
+        if response.allowed, !response.patch.isEmpty {
+            let patch = try? JSONParser.parse(response.patch)
+            guard patch == .some(.null) || patch?.array?.allSatisfy({ $0.object != nil }) == true else {
+                throw Failure(text: "received undecodable patch in webhook response: not a JSON list of operations")
+            }
+        }
         return response
     }
 

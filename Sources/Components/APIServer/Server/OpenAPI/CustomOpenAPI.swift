@@ -92,8 +92,7 @@ struct CustomOpenAPI {
                 let properties = (member.value.object ?? [:]).map { ($0.key, self.translated($0.value)) }
                 result["properties"] = .object(JSONObject(properties))
             case "items", "additionalProperties": result[member.key] = self.translated(member.value)
-            case "default": continue
-            case "example": result[member.key] = nil
+            case "default", "example": continue
             default: if member.value == false { result[member.key] = nil }
             }
         }

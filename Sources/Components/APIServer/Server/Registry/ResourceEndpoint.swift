@@ -11,12 +11,12 @@ struct ResourceEndpoint: Sendable {
         if let response = try await self.subresources.respondToVirtual(request) { return response }
         let call = try self.service.resolve(request, past: past)
         guard call.subresource.isEmpty else { return try await self.subresources.respond(call) }
-        if let warning = call.definition.custom?.warning { request.notes.warn(warning) }
+        if let warning = ObjectWarnings.deprecation(of: call.definition) {
+            request.notes.warn(warning)
+            if request.notes.audit != nil { request.notes.annotate("k8s.io/deprecated", "true") }
+        }
         guard let verb = Verb(rawValue: request.info.verb), call.definition.verbs.contains(verb) else {
             throw StatusError.methodNotAllowed
-        }
-        if verb == .create, call.definition.isTerminating {
-            throw StatusError.terminating(call.groupResource, verb.rawValue)
         }
         guard !verb.needsName || !call.name.isEmpty else { throw StatusError.methodNotAllowed }
         // Requests across all namespaces can only read.

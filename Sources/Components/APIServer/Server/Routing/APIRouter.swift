@@ -5,6 +5,7 @@ internal import Transport
 final class APIRouter: Sendable {
     let gate: StartGate
     let authenticator: Authenticator
+    let impersonation: Impersonation
     let authorizer: any Authorizer
     let audit: AuditTrail?
     /// Nil when the kinds of flow control are not served.
@@ -24,6 +25,7 @@ final class APIRouter: Sendable {
     init(
         gate: StartGate,
         authenticator: Authenticator,
+        impersonation: Impersonation,
         authorizer: any Authorizer,
         audit: AuditTrail?,
         flow: FlowController?,
@@ -40,6 +42,7 @@ final class APIRouter: Sendable {
     ) {
         self.gate = gate
         self.authenticator = authenticator
+        self.impersonation = impersonation
         self.authorizer = authorizer
         self.audit = audit
         self.flow = flow
@@ -73,8 +76,7 @@ final class APIRouter: Sendable {
             request.user = try await self.authenticate(request, peer)
             if !request.user.isAnonymous { connection?.didAuthenticate(as: request.user.name) }
             request.notes.audit(self.audit?.begin(request, peer))
-            let user = try await Impersonation(authorizer: self.authorizer).user(of: request)
-            if user != request.user { request.notes.audit?.impersonates(user) }
+            let user = try await self.impersonation.user(of: request)
             let author = user == request.user ? user.name : "\(request.user.name) as \(user.name)"
             request.user = user
             guard request.method != "GET" else { return try await self.respondInTurn(request) }
@@ -173,14 +175,20 @@ extension ServerResponse {
 }
 
 extension APIRouter {
-    /// A request's work estimate in seats: one, except that lists take one per hundred objects scanned.
+    /// A request's work estimate in seats: one, but one per hundred scanned objects for lists, streamed or not.
     private enum WorkEstimate {
         private static let objectsPerSeat = 100
         private static let seatsMax = 10
 
+        private static func beginsWithList(_ query: QueryParameters) -> Bool {
+            query.optionalFlag("sendInitialEvents") ?? ["", "0"].contains(query["resourceVersion"] ?? "")
+        }
+
         static func seats(of request: ServerRequest, counts: ObjectCounts) -> Int {
-            guard request.info.verb == "list" else { return 1 }
             let query = request.query
+            guard request.info.verb == "list" || (request.info.verb == "watch" && Self.beginsWithList(query)) else {
+                return 1
+            }
             // A list of the one object of a name.
             if query["fieldSelector"]?.contains("metadata.name=") == true { return 1 }
             let stored = counts.count(of: GroupResource(group: request.info.group, resource: request.info.resource))

@@ -28,7 +28,16 @@ struct TokenEndpoint: Sendable {
                 name: call.name
             )
         else { throw StatusError.notFound(call.groupResource, call.name) }
+        guard request.metadata.uid.isEmpty || request.metadata.uid == account.metadata.uid else {
+            throw StatusError.conflict(
+                GroupResource(group: "authentication.k8s.io", resource: "TokenRequest"),
+                call.name,
+                "the UID in the token request (\(request.metadata.uid)) does not match the UID of the service account "
+                    + "(\(account.metadata.uid))"
+            )
+        }
         var request = request
+        request.metadata.uid = account.metadata.uid
         if request.spec.audiences.isEmpty { request.spec.audiences = self.audiences }
         let seconds = request.spec.expirationSeconds ?? Self.secondsDefault
         request.spec.expirationSeconds = seconds

@@ -40,6 +40,8 @@ final class ReloadedFile: Sendable {
         self.state = Mutex(State(inForce: text, seen: text))
     }
 
+    /// The digest of the text that is in force.
+    var hash: String { HashText.sha256(self.state.withLock { $0.inForce }) }
     var tally: Tally { self.state.withLock { $0.tally } }
 
     /// Passes each new text to `apply` until the task is cancelled. A text for which it throws a `ConfigurationError`

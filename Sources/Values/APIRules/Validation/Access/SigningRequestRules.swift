@@ -92,7 +92,7 @@ enum SigningRequestRules {
                 Self.decisions.contains(condition.type)
             {
                 let detail = "Approved and Denied conditions are mutually exclusive"
-                errors.append(.invalid(path.child("type"), condition.type, detail))
+                errors.append(.invalid("status.conditions", condition.type, detail))
             }
             if !seen.insert(condition.type).inserted {
                 errors.append(.duplicate(path.child("type"), .string(condition.type.rawValue)))

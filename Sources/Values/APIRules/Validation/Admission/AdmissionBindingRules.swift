@@ -1,24 +1,25 @@
 internal import KubernetesAPI
 internal import Wire
 
-/// Validation of ValidatingAdmissionPolicyBindings.
+/// Validation of the bindings of admission policies.
 enum AdmissionBindingRules {
     private static let actions: [AdmissionRegistrationV1.ValidationAction] = [.audit, .deny, .warn]
 
     static func register(_ table: inout ValidationRules.Registration) {
         table.always(AdmissionRegistrationV1.ValidatingAdmissionPolicyBinding.self) { binding in
-            let spec = binding.spec
-            let path: FieldPath = "spec"
-            var errors = Check.required(spec.policyName, path.child("policyName"))
-            if errors.isEmpty {
-                errors += Check.name(spec.policyName, at: path.child("policyName"), rule: NameRules.dnsSubdomain)
-            }
-            if let params = spec.paramRef { errors += Self.errors(params, path.child("paramRef")) }
-            if let resources = spec.matchResources {
-                errors += MatchResourceRules.errors(resources, path.child("matchResources"))
-            }
-            return errors + Self.errors(spec.validationActions, path.child("validationActions"))
+            Self.commonErrors(binding.spec) + Self.errors(binding.spec.validationActions, "spec.validationActions")
         }
+        table.always(AdmissionRegistrationV1.MutatingAdmissionPolicyBinding.self) { binding in
+            Self.commonErrors(binding.spec)
+                + MutationRules.operationErrors(binding.spec.matchResources, "spec.matchResources")
+        }
+    }
+
+    private static func commonErrors(_ spec: some AdmissionBindingSpec) -> [FieldError] {
+        var errors = Check.name(required: spec.policyName, "spec.policyName", NameRules.dnsSubdomain)
+        if let params = spec.paramRef { errors += Self.errors(params, "spec.paramRef") }
+        if let resources = spec.matchResources { errors += MatchResourceRules.errors(resources, "spec.matchResources") }
+        return errors
     }
 
     private static func errors(_ params: AdmissionRegistrationV1.ParamRef, _ path: FieldPath) -> [FieldError] {
@@ -49,11 +50,10 @@ enum AdmissionBindingRules {
             if !seen.insert(action).inserted { errors.append(.duplicate(path.index(index), .string(action.rawValue))) }
         }
         if seen.contains(.deny), seen.contains(.warn) {
-            let shown = actions.map { GoSyntax.quoted($0.rawValue) }.joined(separator: ", ")
             let detail =
                 "must not contain both Deny and Warn (repeating the same validation failure information in the API "
                 + "response and headers serves no purpose)"
-            errors.append(.invalid(path, .raw("[]admissionregistration.ValidationAction{\(shown)}"), detail))
+            errors.append(.invalid(path, .list(actions), detail))
         }
         if seen.isEmpty { errors.append(.required(path, "at least one validation action is required")) }
         return errors

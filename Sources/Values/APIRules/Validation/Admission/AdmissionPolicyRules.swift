@@ -2,7 +2,7 @@ internal import CEL
 internal import KubernetesAPI
 internal import Wire
 
-/// Validation of ValidatingAdmissionPolicies.
+/// Validation of ValidatingAdmissionPolicies, and of what MutatingAdmissionPolicies share with them.
 enum AdmissionPolicyRules {
     private static let annotationsMax = 20
     private static let annotationExpressionMax = 5 * 1024
@@ -12,14 +12,14 @@ enum AdmissionPolicyRules {
         table.always(AdmissionRegistrationV1.ValidatingAdmissionPolicy.self) { policy in
             Self.errors(policy.spec, name: policy.metadata.name, "spec")
         }
+        MutationRules.register(&table)
         AdmissionBindingRules.register(&table)
     }
 
-    private static func errors(
-        _ spec: AdmissionRegistrationV1.ValidatingAdmissionPolicySpec,
-        name: String,
-        _ path: FieldPath
-    ) -> [FieldError] {
+    /// Validates the fields that both kinds of policy have, and declares the variables in `compiler`.
+    static func commonErrors(_ spec: some AdmissionPolicySpec, compiler: inout AdmissionCompiler, at path: FieldPath)
+        -> [FieldError]
+    {
         let hasParams = spec.paramKind != nil
         var errors = Check.oneOf(
             spec.failurePolicy ?? .unset,
@@ -31,15 +31,27 @@ enum AdmissionPolicyRules {
         if let constraints = spec.matchConstraints {
             errors += MatchResourceRules.errors(constraints, matchPath)
             if constraints.resourceRules.isEmpty { errors.append(.required(matchPath.child("resourceRules"))) }
+            if spec is AdmissionRegistrationV1.MutatingAdmissionPolicySpec {
+                errors += MutationRules.operationErrors(constraints, matchPath)
+            }
         } else {
             errors.append(.required(matchPath))
         }
         let conditionPath = path.child("matchConditions")
         errors += MatchConditionRules.errors(spec.matchConditions, hasParams: hasParams, conditionPath)
-        var compiler = AdmissionCompiler(params: hasParams ? .dyn : nil, hasVariables: !spec.variables.isEmpty)
         for (index, variable) in spec.variables.enumerated() {
             errors += Self.errors(in: variable, compiler: &compiler, at: path.child("variables").index(index))
         }
+        return errors
+    }
+
+    private static func errors(
+        _ spec: AdmissionRegistrationV1.ValidatingAdmissionPolicySpec,
+        name: String,
+        _ path: FieldPath
+    ) -> [FieldError] {
+        var compiler = AdmissionCompiler(for: spec)
+        var errors = Self.commonErrors(spec, compiler: &compiler, at: path)
         if spec.validations.isEmpty, spec.auditAnnotations.isEmpty {
             let detail = "validations or auditAnnotations must contain at least one item"
             return errors + ["validations", "auditAnnotations"].map { .required(path.child($0), detail) }
@@ -87,7 +99,7 @@ enum AdmissionPolicyRules {
         if variable.name.trimmed.isEmpty {
             errors.append(.required(path.child("name"), "name is not specified"))
         } else if !CELFieldName.isIdentifier(variable.name) {
-            errors.append(.invalid(path.child("name"), variable.name, "name is not a valid CEL identifier"))
+            errors.append(.invalid(path.child("name"), variable.name, "must be a valid CEL identifier"))
         }
         let place = path.child("expression")
         if variable.expression.trimmed.isEmpty {
@@ -129,9 +141,9 @@ enum AdmissionPolicyRules {
         }
         let message = validation.message
         if !message.isEmpty, message.trimmed.isEmpty {
-            errors.append(.invalid(path.child("message"), message, "message must be non-empty if specified"))
+            errors.append(.invalid(path.child("message"), message, "must be non-empty if specified"))
         } else if message.trimmed.contains(where: \.isNewline) {
-            errors.append(.invalid(path.child("message"), message, "message must not contain line breaks"))
+            errors.append(.invalid(path.child("message"), message, "must not contain line breaks"))
         }
         if let reason = validation.reason, !Self.reasons.contains(reason) {
             errors.append(.notSupported(path.child("reason"), reason, Self.reasons))
@@ -148,7 +160,7 @@ enum AdmissionPolicyRules {
         var errors: [FieldError] = []
         if annotations.count > Self.annotationsMax {
             let detail = "must not have more than \(Self.annotationsMax) auditAnnotations"
-            errors.append(.invalid(path, .raw("[]admissionregistration.AuditAnnotation{}"), detail))
+            errors.append(.invalid(path, .structures(annotations), detail))
         }
         var keys: TextSet = []
         for (index, annotation) in annotations.enumerated() {

@@ -33,7 +33,7 @@ enum WebhookClientRules {
     private static func errors(_ service: Service, _ path: FieldPath) -> [FieldError] {
         var errors: [FieldError] = []
         for (field, value) in [("name", service.name), ("namespace", service.namespace)] where value.isEmpty {
-            errors.append(.required(path.child(field), "service \(field) is required"))
+            errors.append(.required(path.child(field)))
         }
         if let port = service.port {
             errors += NameRules.portNumber(Int64(port)).map {

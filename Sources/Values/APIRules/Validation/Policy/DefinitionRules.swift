@@ -30,7 +30,7 @@ enum DefinitionRules {
             errors += Self.conversion(spec, path.child("conversion"))
             if spec.versions.isEmpty, definition.status.storedVersions.isEmpty {
                 let detail = "must have at least one stored version"
-                errors.append(.invalid("status.storedVersions", .raw("[]string(nil)"), detail))
+                errors.append(.invalid("status.storedVersions", .null, detail))
             }
             return errors + (APIApproval(definition)?.errors ?? [])
         }
@@ -49,7 +49,13 @@ enum DefinitionRules {
             let stored = definition.status.storedVersions.enumerated().filter { !names.contains($0.element) }
             return pairs.filter { $0.3 && $0.1 != $0.2 }.map { .invalid(FieldPath($0.0), $0.1, Check.immutable) }
                 + stored.map { place, name in
-                    .invalid(FieldPath("status.storedVersions").index(place), name, "must appear in spec.versions")
+                    .invalid(
+                        FieldPath("status.storedVersions").index(place),
+                        name,
+                        "missing from spec.versions; \(name) was previously a storage version, and must remain in "
+                            + "spec.versions until a storage migration ensures no data remains persisted in \(name) "
+                            + "and removes \(name) from status.storedVersions"
+                    )
                 } + Self.pruningErrors(definition, from: old) + Self.costs(definition, from: old)
         }
     }
@@ -132,9 +138,7 @@ enum DefinitionRules {
         _ path: FieldPath
     ) -> [FieldError] {
         let versions = definition.spec.versions
-        let shown = BadValue.raw(
-            "[]apiextensions.CustomResourceDefinitionVersion" + (versions.isEmpty ? "(nil)" : "{}")
-        )
+        let shown = versions.isEmpty ? BadValue.null : .list(versions.map(\.name))
         var errors: [FieldError] = []
         let parts = Self.parts(definition.spec) { part, version, place in part.errors(version, place) }
         for (index, version) in versions.enumerated() {

@@ -55,7 +55,7 @@ enum DefinitionVersionRules {
         }
         if version.schema?.openAPIV3Schema == nil {
             let place = path.child("schema").child("openAPIV3Schema")
-            errors.append(.required(place, "schemas are required"))
+            errors.append(.required(place))
         }
         return errors
     }

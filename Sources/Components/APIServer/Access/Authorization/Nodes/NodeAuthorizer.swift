@@ -29,7 +29,7 @@ struct NodeAuthorizer: Authorizer {
             case ("", "persistentvolumeclaims"): return try await self.decideClaim(node, request)
             case ("", "persistentvolumes"), ("storage.k8s.io", "volumeattachments"):
                 return try await self.decideVolume(node, request)
-            case ("", "serviceaccounts"): return try await self.decideToken(node, request)
+            case ("", "serviceaccounts"): return try await self.decideAccount(node, request)
             case ("coordination.k8s.io", "leases"): return Self.decideLease(node, request)
             case ("storage.k8s.io", "csinodes"):
                 return Self.decideOwn(node: node, request: request, one: "a CSINode", kind: "CSINode")
@@ -142,7 +142,7 @@ struct NodeAuthorizer: Authorizer {
         switch request.verb {
         case "create": return .allowed()
         case "get", "update", "patch", "delete":
-            let found = try await self.stored.find(ResourceV1beta1.ResourceSlice.self, name: request.name)
+            let found = try await self.stored.find(ResourceV1.ResourceSlice.self, name: request.name)
             return found?.spec.nodeName == node ? .allowed() : Self.unrelated(node)
         case "list", "watch", "deletecollection":
             if request.requires("spec.nodeName", node) { return .allowed() }
@@ -151,7 +151,10 @@ struct NodeAuthorizer: Authorizer {
         }
     }
 
-    private func decideToken(_ node: String, _ request: AuthorizationRequest) async throws -> AuthorizationDecision {
+    private func decideAccount(_ node: String, _ request: AuthorizationRequest) async throws -> AuthorizationDecision {
+        if request.verb == "get", request.subresource.isEmpty {
+            return try await self.readNamed(node: node, request: request) { $0.account == request.name }
+        }
         guard request.verb == "create", !request.name.isEmpty else {
             return .noOpinion("can only create tokens for individual service accounts")
         }
