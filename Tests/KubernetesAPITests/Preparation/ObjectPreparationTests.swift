@@ -60,8 +60,8 @@ struct ObjectPreparationTests {
         #expect(secret.stringData.isEmpty)
     }
 
-    /// Old clients write annotations, old nodes read them; both go on to confine containers.
-    @Test func appArmorAnnotationsAndFieldsSayTheSame() throws {
+    /// The annotations of old clients go on to confine containers.
+    @Test func appArmorAnnotationsBecomeFields() throws {
         let prefix = "container.apparmor.security.beta.kubernetes.io/"
         var pod = try object(
             CoreV1.Pod.self,
@@ -75,8 +75,7 @@ struct ObjectPreparationTests {
         let profiles = pod.spec.containers.map { $0.securityContext?.appArmorProfile }
         #expect(profiles.map { $0?.type } == ["Localhost", "Unconfined", nil, nil])
         #expect(profiles.first??.localhostProfile == "deny-write")
-        #expect(pod.metadata.annotations[prefix + "b"] == "unconfined")
-        #expect(pod.metadata.annotations[prefix + "d"] == "runtime/default")
+        #expect(pod.metadata.annotations.count == 2)
         let aligned = pod
         #expect(AppArmorAnnotation.align(&pod) == [prefix + "c"])
         #expect(pod == aligned)

@@ -36,7 +36,7 @@ struct ContainerValidationTests {
         ),
         (
             #""volumeMounts":[{"name":"i","mountPath":"/i","subPath":"a"}]"#,
-            [#"volumeMounts[0].subPath: Invalid value: "a": not allowed in image volume sources"#]
+            []
         ),
         (
             #""volumeMounts":[{"name":"v","mountPath":"/i","subPath":"../a","mountPropagation":"Bidirectional"}]"#,
@@ -53,9 +53,8 @@ struct ContainerValidationTests {
         (
             #""lifecycle":{"preStop":{"sleep":{"seconds":31}}}"#,
             [
-                "lifecycle.preStop.sleep: Invalid value: 31: must be greater than 0 and less than "
-                    + "terminationGracePeriodSeconds (30). Enable AllowPodLifecycleSleepActionZeroValue feature gate "
-                    + "for zero sleep."
+                "lifecycle.preStop.sleep: Invalid value: 31: must be non-negative and less than "
+                    + "terminationGracePeriodSeconds (30)"
             ]
         ),
         (
@@ -75,7 +74,11 @@ struct ContainerValidationTests {
         (
             #""securityContext":{"allowPrivilegeEscalation":false,"capabilities":{"add":["CAP_SYS_ADMIN"]}}"#,
             [
-                "securityContext: Invalid value: core.SecurityContext{}: cannot set `allowPrivilegeEscalation` "
+                #"securityContext: Invalid value: {"Capabilities":null,"Privileged":true,"SELinuxOptions":null,"#
+                    + #""WindowsOptions":null,"RunAsUser":null,"RunAsGroup":null,"RunAsNonRoot":null,"#
+                    + #""ReadOnlyRootFilesystem":null,"AllowPrivilegeEscalation":false,"ProcMount":null,"#
+                    + #""SeccompProfile":null,"AppArmorProfile":null}: "#
+                    + "cannot set `allowPrivilegeEscalation` "
                     + "to false "
                     + "and `capabilities.Add` CAP_SYS_ADMIN"
             ]

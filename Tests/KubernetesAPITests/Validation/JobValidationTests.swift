@@ -90,14 +90,14 @@ struct JobValidationTests {
                     + "in the pod template",
                 ".onExitCodes.values[1]: Invalid value: 0: must not be 0 for the In operator",
                 ".onExitCodes.values[2]: Duplicate value: 2",
-                ".onExitCodes.values: Invalid value: []int32{2, 0, 2}: must be ordered",
+                ".onExitCodes.values: Invalid value: [2,0,2]: must be ordered",
             ]
         ),
         (
             #"{"action":"Count","onExitCodes":{}}"#,
             [
                 #".onExitCodes.operator: Required value: valid values: ["In" "NotIn"]"#,
-                ".onExitCodes.values: Invalid value: []int32(nil): at least one value is required",
+                ".onExitCodes.values: Invalid value: null: at least one value is required",
             ]
         ),
     ])
@@ -241,10 +241,28 @@ struct JobValidationTests {
         let cron = Self.cron(#""schedule":"@daily""#, job: #""manualSelector":true,"selector":{},"#)
         #expect(
             try creationErrors(BatchV1.CronJob.self, cron) == [
-                "spec.jobTemplate.spec.selector: Invalid value: v1.LabelSelector{MatchLabels:map[string]string(nil), "
-                    + "MatchExpressions:[]v1.LabelSelectorRequirement(nil)}: `selector` will be auto-generated",
+                "spec.jobTemplate.spec.selector: Invalid value: {}: "
+                    + "`selector` will be auto-generated",
                 #"spec.jobTemplate.spec.manualSelector: Unsupported value: true: supported values: "nil", "false""#,
             ]
         )
+    }
+
+    @Test(arguments: [
+        ("{}", "i", ""), ("{}", "other", "spec.template.spec"), (#"{"active":1}"#, "i", "spec.template"),
+        (#"{"startTime":"2020-01-01T00:00:00Z"}"#, "i", "spec.template"),
+        (#"{"startTime":"2020-01-01T00:00:00Z","conditions":[{"type":"Suspended","status":"True"}]}"#, "i", ""),
+    ])
+    func resourcesChangeOnlyWhileNoPodRuns(status: String, image: String, refused: String) throws {
+        func job(image: String, cpu: Int) -> String {
+            """
+            {"metadata":{"name":"j","namespace":"n","resourceVersion":"1"},"status":\(status),
+             "spec":{"suspend":true,"selector":{"matchLabels":{"a":"b"}},"template":{"metadata":{"labels":{"a":"b"}},
+             "spec":{"restartPolicy":"Never",
+             "containers":[{"name":"c","image":"\(image)","resources":{"requests":{"cpu":"\(cpu)"}}}]}}}}
+            """
+        }
+        let errors = try updateErrors(BatchV1.Job.self, job(image: image, cpu: 2), from: job(image: "i", cpu: 1))
+        #expect(errors.map { String($0.prefix { $0 != ":" }) }.joined() == refused)
     }
 }

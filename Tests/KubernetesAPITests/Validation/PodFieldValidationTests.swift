@@ -29,7 +29,7 @@ struct PodFieldValidationTests {
         (
             #""dnsConfig":{"nameservers":["1.1.1.1","1.1.1.2","1.1.1.3","x"],"options":[{"value":"1"}]}"#,
             [
-                #"spec.dnsConfig.nameservers: Invalid value: []string{"1.1.1.1", "1.1.1.2", "1.1.1.3", "x"}: must not "#
+                #"spec.dnsConfig.nameservers: Invalid value: ["1.1.1.1","1.1.1.2","1.1.1.3","x"]: must not "#
                     + "have more than 3 nameservers",
                 #"spec.dnsConfig.nameservers[3]: Invalid value: "x": must be a valid IP address, (e.g. 10.9.8.7 or "#
                     + "2001:db8::ffff)",
@@ -147,7 +147,7 @@ struct PodFieldValidationTests {
         (
             #"{"maxSkew":1,"topologyKey":"z","whenUnsatisfiable":"DoNotSchedule","matchLabelKeys":["a"],"#
                 + #""labelSelector":{"matchLabels":{"a":"b"}}}"#,
-            [#"matchLabelKeys[0]: Invalid value: "a": exists in both matchLabelKeys and labelSelector"#]
+            []
         ),
     ])
     func spreading(constraint: String, expected: [String]) throws {

@@ -58,7 +58,7 @@ struct PodResizeTests {
         #expect(try self.errors(wanted, status: status(#","resources":{}"#)) == [])
     }
 
-    /// Whatever else is sent is not written, and the node is told that something is proposed.
+    /// Whatever else is sent is not written.
     @Test func nothingElseIsWritten() throws {
         let old = try Self.pod(Self.resources)
         var sent = old
@@ -66,11 +66,30 @@ struct PodResizeTests {
         sent.metadata.labels = ["a": "b"]
         sent.spec.containers[0].resources.requests["cpu"] = Resource.Quantity(Quantity(2))
         var written = sent.underlying
-        let gates = FeatureGates([.inPlacePodVerticalScaling])
-        ObjectPreparation.update(&written, from: old.underlying, subresource: "resize", gates)
+        ObjectPreparation.update(&written, from: old.underlying, subresource: "resize")
         var expected = old
         expected.spec.containers[0].resources.requests["cpu"] = Resource.Quantity(Quantity(2))
-        expected.status.resize = "Proposed"
         #expect(CoreV1.Pod(underlying: written) == expected)
+    }
+
+    /// The container is being resized to one CPU.
+    @Test(arguments: [
+        ("500m", "500m", "Deferred", "1"), ("2", "1", "Deferred", "2"), ("500m", "3", "Deferred", "3"),
+        ("500m", "500m", "Infeasible", "500m"),
+    ])
+    func aPodHoldsTheLargestAmount(actual: String, allocated: String, reason: String, expected: String) throws {
+        let status = """
+            {"conditions":[{"type":"PodResizePending","reason":"\(reason)"}],"containerStatuses":[{"name":"c",
+             "resources":{"requests":{"cpu":"\(actual)"}},"allocatedResources":{"cpu":"\(allocated)"}}]}
+            """
+        let pod = try Self.pod(Self.resources, status: status)
+        #expect(PodResources.requests(of: pod)["cpu"]?.description == expected)
+    }
+
+    @Test func podLevelAmountsReplaceThoseOfContainers() throws {
+        var pod = try Self.pod(Self.resources, status: #"{"resources":{"requests":{"cpu":"4","memory":"9Gi"}}}"#)
+        pod.spec.resources = try object(CoreV1.ResourceRequirements.self, #"{"requests":{"cpu":"3"}}"#)
+        #expect(PodResources.requests(of: pod.spec).mapValues(\.description) == ["cpu": "3", "memory": "1Gi"])
+        #expect(PodResources.requests(of: pod).mapValues(\.description) == ["cpu": "4", "memory": "1Gi"])
     }
 }

@@ -23,7 +23,7 @@ struct WorkloadValidationTests {
             #""replicas":1"#,
             [
                 "spec.selector: Required value",
-                #"spec.template.metadata.labels: Invalid value: map[string]string{"app":"w"}: `selector` does not "#
+                #"spec.template.metadata.labels: Invalid value: {"app":"w"}: `selector` does not "#
                     + "match template `labels`",
             ]
         ),
@@ -34,15 +34,15 @@ struct WorkloadValidationTests {
         (
             #""selector":{"matchLabels":{"app":"x"}}"#,
             [
-                #"spec.template.metadata.labels: Invalid value: map[string]string{"app":"w"}: `selector` does not "#
+                #"spec.template.metadata.labels: Invalid value: {"app":"w"}: `selector` does not "#
                     + "match template `labels`"
             ]
         ),
         (
             #""selector":{}"#,
             [
-                "spec.selector: Invalid value: v1.LabelSelector{MatchLabels:map[string]string(nil), "
-                    + "MatchExpressions:[]v1.LabelSelectorRequirement(nil)}: empty selector is invalid for deployment"
+                "spec.selector: Invalid value: {}: "
+                    + "empty selector is invalid for deployment"
             ]
         ),
         (
@@ -50,7 +50,7 @@ struct WorkloadValidationTests {
                 + #""maxSurge":"0%"}}"#,
             [
                 "spec.strategy.rollingUpdate.maxUnavailable: Invalid value: "
-                    + #"intstr.IntOrString{Type:0, IntVal:0, StrVal:""}: may not be 0 when `maxSurge` is 0"#
+                    + #"0: may not be 0 when `maxSurge` is 0"#
             ]
         ),
         (
@@ -70,8 +70,8 @@ struct WorkloadValidationTests {
         let old = Self.deployment(#""selector":{"matchLabels":{"app":"w"}}"#)
         let new = old.replacing("\"w\"}", with: "\"y\"}").replacing("\"name\":\"y\"", with: "\"name\":\"w\"")
         let expected =
-            "spec.selector: Invalid value: v1.LabelSelector{MatchLabels:map[string]string{\"app\":\"y\"}, "
-            + "MatchExpressions:[]v1.LabelSelectorRequirement(nil)}: field is immutable"
+            "spec.selector: Invalid value: {\"matchLabels\":{\"app\":\"y\"}}: "
+            + "field is immutable"
         #expect(try updateErrors(AppsV1.Deployment.self, new, from: old) == [expected])
     }
 
@@ -98,5 +98,19 @@ struct WorkloadValidationTests {
     ])
     func schedules(text: String, isGood: Bool) {
         #expect((CronSchedule.problem(in: text) == nil) == isGood)
+    }
+
+    /// Before Kubernetes 1.34, a StatefulSet could be stored with an invalid template or `serviceName`.
+    @Test func storedFaultsDoNotBlockUpdates() throws {
+        func set(replicas: Int) -> String {
+            """
+            {"metadata":{"name":"s","namespace":"n","resourceVersion":"1"},"spec":{"replicas":\(replicas),
+             "serviceName":"a.b","selector":{"matchLabels":{"a":"b"}},
+             "template":{"metadata":{"labels":{"a":"b"}},"spec":{"containers":[{"name":"c"}]}}}}
+            """
+        }
+        #expect(try creationErrors(AppsV1.StatefulSet.self, set(replicas: 1)).count == 2)
+        #expect(try updateErrors(AppsV1.StatefulSet.self, set(replicas: 2), from: set(replicas: 1)).isEmpty)
+        #expect(try updateErrors(AppsV1.StatefulSet.self, set(replicas: -1), from: set(replicas: 1)).count == 1)
     }
 }

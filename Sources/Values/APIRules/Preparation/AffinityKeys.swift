@@ -25,6 +25,18 @@ package enum AffinityKeys {
         pod.spec.affinity = affinity
     }
 
+    /// Does the same for a new pod's topology spread constraints.
+    package static func resolveSpreading(in pod: inout CoreV1.Pod) {
+        var constraints = pod.spec.topologySpreadConstraints
+        guard !constraints.isEmpty else { return }
+        let labels = pod.metadata.labels
+        for index in constraints.indices {
+            let added = Self.requirements(.in, keys: constraints[index].matchLabelKeys, labels: labels)
+            constraints[index].labelSelector?.matchExpressions += added
+        }
+        pod.spec.topologySpreadConstraints = constraints
+    }
+
     private static func resolved(
         _ weighted: CoreV1.WeightedPodAffinityTerm,
         _ labels: [String: String]
@@ -35,24 +47,28 @@ package enum AffinityKeys {
     }
 
     private static func resolved(_ term: CoreV1.PodAffinityTerm, _ labels: [String: String]) -> CoreV1.PodAffinityTerm {
+        let added =
+            Self.requirements(.in, keys: term.matchLabelKeys, labels: labels)
+            + Self.requirements(.notIn, keys: term.mismatchLabelKeys, labels: labels)
+        var term = term
         // Without a selector there are no pods to choose among.
-        guard var selector = term.labelSelector else { return term }
-        for (comparison, keys) in [(MetaV1.SelectorOperator.in, term.matchLabelKeys), (.notIn, term.mismatchLabelKeys)]
-        {
-            for key in keys {
-                // A longer value is invalid, and must not be copied for each key before validation says so.
-                guard let value = labels[key], value.utf8.count <= NameRules.labelMax else { continue }
-                selector.matchExpressions.append(
-                    MetaV1.LabelSelectorRequirement {
-                        $0.key = key
-                        $0.operator = comparison
-                        $0.values = [value]
-                    }
-                )
+        term.labelSelector?.matchExpressions += added
+        return term
+    }
+
+    private static func requirements(
+        _ comparison: MetaV1.SelectorOperator,
+        keys: [String],
+        labels: [String: String]
+    ) -> [MetaV1.LabelSelectorRequirement] {
+        keys.compactMap { key in
+            // A longer value is invalid, and must not be copied for each key before validation says so.
+            guard let value = labels[key], value.utf8.count <= NameRules.labelMax else { return nil }
+            return MetaV1.LabelSelectorRequirement {
+                $0.key = key
+                $0.operator = comparison
+                $0.values = [value]
             }
         }
-        var term = term
-        term.labelSelector = selector
-        return term
     }
 }

@@ -1,27 +1,23 @@
 package import KubernetesAPI
 internal import Wire
 
-/// The legacy per-container AppArmor annotations. Older clients write only these, and older nodes read only these.
+/// The legacy per-container AppArmor annotations, which older clients write instead of the fields.
 package enum AppArmorAnnotation {
     static let prefix = "container.apparmor.security.beta.kubernetes.io/"
     package static let deprecation = #"deprecated since v1.30; use the "appArmorProfile" field instead"#
 
-    /// Synchronizes the AppArmor annotations and fields of a new pod.
+    /// Copies the AppArmor annotations of a new pod to the fields of its containers.
     /// - Returns: the annotations that specified a profile which no field did.
     package static func align(_ pod: inout CoreV1.Pod) -> [String] {
         guard pod.spec.os?.name != .windows else { return [] }
         let common = pod.spec.securityContext?.appArmorProfile
-        var annotations = pod.metadata.annotations
+        let annotations = pod.metadata.annotations
         var lonely: [String] = []
         func align(_ containers: inout [CoreV1.Container]) {
             for index in containers.indices {
                 let key = Self.prefix + containers[index].name
                 let own = containers[index].securityContext?.appArmorProfile
-                guard let annotation = annotations[key] else {
-                    if let text = (own ?? common).flatMap(Self.text) { annotations[key] = text }
-                    continue
-                }
-                guard own == nil else { continue }
+                guard own == nil, let annotation = annotations[key] else { continue }
                 let profile = Self.profile(annotation)
                 if let profile, profile == common { continue }
                 lonely.append(key)
@@ -33,7 +29,6 @@ package enum AppArmorAnnotation {
         }
         align(&pod.spec.initContainers)
         align(&pod.spec.containers)
-        if annotations != pod.metadata.annotations { pod.metadata.annotations = annotations }
         return lonely
     }
 

@@ -62,13 +62,14 @@ package enum ObjectPreparation {
         subresource: String,
         _ gates: FeatureGates = FeatureGates()
     ) {
-        if object.schema == CoreV1.Pod.schema {
-            let oldPod = CoreV1.Pod(underlying: old)
-            Self.edit(CoreV1.Pod.self, object: &object) {
-                $0 = PodPart.change(of: oldPod, to: $0, through: subresource)
+        PodSubresources.confine(&object, to: subresource, of: old)
+        if subresource == "status" { PodSubresources.completeStatus(of: &object, from: old) }
+        DisabledFeatures.drop(from: &object, unlessIn: old, gates)
+        if object.schema == ResourceV1.ResourceClaim.schema {
+            Self.edit(ResourceV1.ResourceClaim.self, object: &object) {
+                AllocationRules.dropDeallocated(from: &$0, old: ResourceV1.ResourceClaim(underlying: old))
             }
         }
-        DisabledFeatures.drop(from: &object, unlessIn: old, gates)
         // Only the `finalize` subresource may change a namespace's `spec.finalizers`.
         if object.schema == CoreV1.Namespace.schema, subresource != "finalize" {
             let finalizers = CoreV1.Namespace(underlying: old).spec.finalizers
@@ -91,45 +92,5 @@ package enum ObjectPreparation {
         var view = T(underlying: object)
         body(&view)
         object = view.underlying
-    }
-}
-
-extension ObjectPreparation {
-    /// The subresources of a pod. A write through one changes nothing outside its own part.
-    private enum PodPart {
-        /// The pod that results from writing `sent` through a subresource.
-        static func change(of old: CoreV1.Pod, to sent: CoreV1.Pod, through subresource: String) -> CoreV1.Pod {
-            var pod = old
-            switch subresource {
-            case "ephemeralcontainers": pod.spec.ephemeralContainers = sent.spec.ephemeralContainers
-            case "resize": Self.resize(&pod, as: sent.spec)
-            case "status":
-                pod = sent
-                pod.status.qosClass = sent.status.qosClass.orDefault(old.status.qosClass)
-            default: return sent
-            }
-            return pod
-        }
-
-        /// Applies a resize, keeping the containers' order, and sets `status.resize` to `Proposed` so that the node
-        /// sees it.
-        private static func resize(_ pod: inout CoreV1.Pod, as sent: CoreV1.PodSpec) {
-            let old = pod.spec
-            Self.resize(&pod.spec.containers, as: sent.containers)
-            Self.resize(&pod.spec.initContainers, as: sent.initContainers)
-            func resources(_ spec: CoreV1.PodSpec) -> [CoreV1.ResourceRequirements] {
-                (spec.containers + spec.initContainers.filter { $0.restartPolicy == .always }).map(\.resources)
-            }
-            if resources(pod.spec) != resources(old) { pod.status.resize = .proposed }
-        }
-
-        private static func resize(_ containers: inout [CoreV1.Container], as sent: [CoreV1.Container]) {
-            let sent = Dictionary(sent.map { ($0.name, $0) }) { first, _ in first }
-            for index in containers.indices {
-                guard let wanted = sent[containers[index].name] else { continue }
-                containers[index].resources = wanted.resources
-                containers[index].resizePolicy = wanted.resizePolicy
-            }
-        }
     }
 }

@@ -74,20 +74,22 @@ package struct PodSummary: Hashable, Sendable {
             self.countRestarts(of: container)
         }
         var isOneRunning = false
+        var failure: String?
         for container in pod.status.containerStatuses.reversed() {
             self.countRestarts(of: container)
             if let reason = container.state.waiting?.reason, !reason.isEmpty {
                 self.reason = reason
             } else if let ended = container.state.terminated {
                 self.reason = Self.text(ended)
+                if ended.exitCode != 0 { failure = self.reason }
             } else if container.ready, container.state.running != nil {
                 isOneRunning = true
                 self.readyContainers += 1
             }
         }
-        guard self.reason == "Completed", isOneRunning else { return }
+        guard self.reason == "Completed" else { return }
         let isReady = pod.status.conditions.contains { $0.type == .ready && $0.status == .true }
-        self.reason = isReady ? "Running" : "NotReady"
+        self.reason = isOneRunning && isReady ? "Running" : failure ?? (isOneRunning ? "NotReady" : "Completed")
     }
 
     private mutating func countRestarts(of container: CoreV1.ContainerStatus) {

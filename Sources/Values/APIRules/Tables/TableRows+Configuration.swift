@@ -10,9 +10,7 @@ extension TableRows {
         rows.add(CoreV1.Secret.self, columns: [.objectName(), "Type", "Data", "Age"]) { secret, name, age, _ in
             [name, .string(secret.type.rawValue), .count(secret.data.count), age]
         }
-        rows.add(CoreV1.ServiceAccount.self, columns: [.objectName(), "Secrets", "Age"]) { account, name, age, _ in
-            [name, .count(account.secrets.count), age]
-        }
+        rows.add(CoreV1.ServiceAccount.self, columns: [.objectName(), "Age"]) { _, name, age, _ in [name, age] }
         rows.add(
             SchedulingV1.PriorityClass.self,
             columns: [.objectName(), .integer("Value"), .boolean("Global-Default"), "Age", "PreemptionPolicy"]
@@ -24,7 +22,7 @@ extension TableRows {
         }
         rows.add(
             CoreV1.ResourceQuota.self,
-            columns: [.objectName(), "Age", "Request", "Limit"]
+            columns: [.objectName(), "Request", "Limit", "Age"]
         ) { quota, name, age, _ in
             let amounts = quota.status.hard.sorted { $0.key < $1.key }.map { resource, hard in
                 (resource, "\(resource): \((quota.status.used[resource]?.string ?? "").orDefault("0"))/\(hard.string)")
@@ -32,7 +30,7 @@ extension TableRows {
             let limits = amounts.filter { $0.0.hasPrefix("limits") }.map(\.1)
             let requests = amounts.filter { !$0.0.hasPrefix("limits") }.map(\.1)
             return [
-                name, age, .string(requests.joined(separator: ", ")), .string(limits.joined(separator: ", ")),
+                name, .string(requests.joined(separator: ", ")), .string(limits.joined(separator: ", ")), age,
             ]
         }
         rows.addNameAndCreation(CoreV1.LimitRange.self)

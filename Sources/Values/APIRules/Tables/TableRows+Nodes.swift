@@ -12,6 +12,7 @@ extension TableRows {
             ]
         ) { node, name, age, _ in
             let info = node.status.nodeInfo
+            let architecture = info.architecture.isEmpty ? "" : " (\(info.architecture))"
             return [
                 name,
                 .string(Self.status(of: node)),
@@ -21,7 +22,7 @@ extension TableRows {
                 .string(Self.address(.internalIP, of: node)),
                 .string(Self.address(.externalIP, of: node)),
                 .string(info.osImage.orDefault(CellText.unknown)),
-                .string(info.kernelVersion.orDefault(CellText.unknown)),
+                .string(info.kernelVersion.orDefault(CellText.unknown) + architecture),
                 .string(info.containerRuntimeVersion.orDefault(CellText.unknown)),
             ]
         }

@@ -8,7 +8,23 @@ enum NodeSelectorRules {
         guard !selector.nodeSelectorTerms.isEmpty else {
             return [.required(place, "must have at least one node selector term")]
         }
-        return selector.nodeSelectorTerms.enumerated().flatMap { Self.errors($1, place.index($0)) }
+        return selector.nodeSelectorTerms.enumerated().flatMap { index, term in
+            Self.errors(term, place.index(index))
+                + Self.invalidValues(in: term, place.index(index)).map { .invalid($0.path, $0.value, $0.detail) }
+        }
+    }
+
+    /// The values that no label can have. They are errors in a required term, and warnings in a preferred one.
+    static func invalidValues(
+        in term: CoreV1.NodeSelectorTerm,
+        _ path: FieldPath
+    ) -> [(path: FieldPath, value: String, detail: String)] {
+        term.matchExpressions.enumerated().flatMap { index, requirement in
+            let values = path.child("matchExpressions").index(index).child("values")
+            return requirement.values.enumerated().flatMap { number, value in
+                NameRules.labelValue(value).map { (path: values.index(number), value: value, detail: $0) }
+            }
+        }
     }
 
     static func errors(_ term: CoreV1.NodeSelectorTerm, _ path: FieldPath) -> [FieldError] {

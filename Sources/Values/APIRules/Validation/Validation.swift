@@ -16,7 +16,7 @@ package enum Validation {
         errors += AutoscalerRules.minimumErrors(object, from: nil, features: features)
         errors += ValidationRules.create[object.schema]?(object) ?? []
         errors += ValidationRules.creation[object.schema]?(object) ?? []
-        return Self.withSchemaErrors(errors, object)
+        return Self.withSchemaErrors(AddressText.excusing(errors, of: object.schema, features: features), object)
     }
 
     /// Validates an object on update.
@@ -27,6 +27,22 @@ package enum Validation {
         _ resource: ResourceDefinition,
         subresource: String = "",
         features: FeatureGates = FeatureGates()
+    ) -> [FieldError] {
+        let errors = Self.errors(of: object, from: old, in: resource, subresource: subresource, features: features)
+        guard resource.custom == nil, !errors.isEmpty else { return errors }
+        // Ratcheting: an object that was stored before a rule became stricter keeps its faults, but gets no new ones.
+        let stored = Set(ValidationRules.create[object.schema]?(old) ?? [])
+        return AddressText.excusing(errors.filter { !stored.contains($0) }, of: object.schema, features: features) {
+            Self.errors(of: old, from: old, in: resource, subresource: subresource, features: features)
+        }
+    }
+
+    private static func errors(
+        of object: Message,
+        from old: Message,
+        in resource: ResourceDefinition,
+        subresource: String,
+        features: FeatureGates
     ) -> [FieldError] {
         let metadata = ObjectMetadata.of(object)
         var errors = ObjectMetaRules.updateErrors(metadata, from: ObjectMetadata.of(old))
@@ -60,7 +76,7 @@ package enum Validation {
         let named = Set(errors.map(\.field))
         var others = SchemaRules.errors(object).filter { named.isDisjoint(with: $0.field.enclosing) }
         if object.schema == AppsV1.StatefulSet.schema {
-            // A StatefulSet's pods and PVCs are validated when they are created.
+            // Its own rules report these, at the paths that its volumes have after the claim templates are added.
             others.removeAll { $0.code == .required || $0.code == .notSupported }
         }
         return (errors + others).eachOnce

@@ -11,6 +11,8 @@ enum PodPortWarnings {
     static func texts(_ lists: [(ports: [CoreV1.ContainerPort], path: FieldPath)]) -> [String] {
         var warnings = PairwiseWarnings()
         var seen: [Port: [(port: CoreV1.ContainerPort, path: FieldPath)]] = [:]
+        var named: TextMap<FieldPath> = [:]
+        var hidden: [String] = []
         for (ports, path) in lists {
             for (index, port) in ports.enumerated() {
                 let place = path.index(index)
@@ -22,9 +24,17 @@ enum PodPortWarnings {
                     Self.relation(port, other.port).map { "\(place): \($0) port definition with \(other.path)" }
                 }
                 seen[key, default: []].append((port, place))
+                if let first = named[port.name] {
+                    hidden.append(
+                        "\(place): duplicate port name \(GoSyntax.quoted(port.name)) with \(first), services and "
+                            + "probes that select ports by name will use \(first)"
+                    )
+                } else if !port.name.isEmpty {
+                    named[port.name] = place
+                }
             }
         }
-        return warnings.texts
+        return warnings.texts + hidden
     }
 
     /// The conflict between two definitions of a port; nil if there is none.

@@ -37,7 +37,7 @@ enum PodWarnings {
         if spec.securityContext?.seccompProfile == nil, metadata.annotations[Self.seccomp] != nil {
             warnings.append("\(notes.key(Self.seccomp)): \(Self.useSeccompField)")
         }
-        let containers = Self.containers(of: spec, place)
+        let containers = spec.containers(at: place)
         for (container, place) in containers {
             let seccomp = Self.containerSeccomp + container.name
             if container.securityContext?.seccompProfile == nil, metadata.annotations[seccomp] != nil {
@@ -45,8 +45,9 @@ enum PodWarnings {
             }
             let appArmor = AppArmorAnnotation.prefix + container.name
             // For a pod, this warning is given when the annotation is converted to a field.
-            if !path.isRoot, metadata.annotations[appArmor] != nil,
-                (container.securityContext?.appArmorProfile ?? spec.securityContext?.appArmorProfile) == nil
+            if !path.isRoot, let profile = metadata.annotations[appArmor],
+                container.securityContext?.appArmorProfile == nil,
+                spec.securityContext?.appArmorProfile.flatMap(AppArmorAnnotation.text) != profile
             {
                 warnings.append("\(notes.key(appArmor)): \(AppArmorAnnotation.deprecation)")
             }
@@ -72,17 +73,7 @@ enum PodWarnings {
                     + "be treated as 1"
             )
         }
-        return warnings + Self.affinity(spec.affinity, place.child("affinity"))
-    }
-
-    /// Returns the containers with their paths, in the order in which warnings list them.
-    private static func containers(
-        of spec: CoreV1.PodSpec,
-        _ path: FieldPath
-    ) -> [(container: CoreV1.Container, path: FieldPath)] {
-        [("initContainers", spec.initContainers), ("containers", spec.containers)].flatMap { name, containers in
-            containers.enumerated().map { ($1, path.child(name).index($0)) }
-        }
+        return warnings + Self.affinity(spec.affinity, place.child("affinity")) + AddressWarnings.texts(spec, at: place)
     }
 
     private static func nodeLabels(_ spec: CoreV1.PodSpec, _ path: FieldPath) -> [String] {
@@ -96,7 +87,11 @@ enum PodWarnings {
             let preferred = place.child("preferredDuringSchedulingIgnoredDuringExecution")
             for (index, term) in affinity.preferredDuringSchedulingIgnoredDuringExecution.enumerated() {
                 let keys = term.preference.matchExpressions.map(\.key)
-                warnings += NodeLabelWarnings.texts(keys, preferred.index(index).child("preference.matchExpressions"))
+                let place = preferred.index(index).child("preference")
+                warnings += NodeLabelWarnings.texts(keys, place.child("matchExpressions"))
+                warnings += NodeSelectorRules.invalidValues(in: term.preference, place).map {
+                    "\($0.path): \($0.value) is invalid, \($0.detail)"
+                }
             }
         }
         for (index, constraint) in spec.topologySpreadConstraints.enumerated() {

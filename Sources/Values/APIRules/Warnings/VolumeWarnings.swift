@@ -6,7 +6,7 @@ enum VolumeWarnings {
     /// The deprecated volume sources: their names in JSON and in messages, and the deprecation notice.
     private static let retired = [
         ("photonPersistentDisk", "photonPersistentDisk", "deprecated in v1.11, non-functional in v1.16+"),
-        ("gitRepo", "gitRepo", "deprecated in v1.11"),
+        ("gitRepo", "gitRepo", "deprecated in v1.11, and disabled by default in v1.33+"),
         ("scaleIO", "scaleIO", "deprecated in v1.16, non-functional in v1.22+"),
         ("flocker", "flocker", "deprecated in v1.22, non-functional in v1.25+"),
         ("storageos", "storageOS", "deprecated in v1.22, non-functional in v1.25+"),
@@ -73,5 +73,16 @@ enum VolumeWarnings {
             }
             return "\(path.child(shown)): \(text)"
         }
+    }
+
+    /// Warns about new token requests of a driver that has not said where it wants the tokens (KEP-5538).
+    static func texts(_ spec: StorageV1.CSIDriverSpec, from old: StorageV1.CSIDriverSpec?) -> [String] {
+        guard spec.serviceAccountTokenInSecrets == nil, !spec.tokenRequests.isEmpty,
+            spec.tokenRequests != old?.tokenRequests
+        else { return [] }
+        return [
+            "spec.serviceAccountTokenInSecrets is unset; if supported by this CSI driver, set to true to prevent "
+                + "possible logging of tokens in volume attributes"
+        ]
     }
 }

@@ -17,6 +17,13 @@ extension NameRules {
         examples: ["example.com"]
     )
 
+    static let searchDomainError = Self.expression(
+        "a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '_', '-' or '.', and must "
+            + "start and end with an alphanumeric character",
+        pattern: #"_?[a-z0-9]([-_a-z0-9]*[a-z0-9])?(\._?[a-z0-9]([-_a-z0-9]*[a-z0-9])?)*"#,
+        examples: ["example.com"]
+    )
+
     static let dns1035LabelError = Self.expression(
         "a DNS-1035 label must consist of lower case alphanumeric characters or '-', start with an alphabetic "
             + "character, and end with an alphanumeric character",
@@ -40,8 +47,8 @@ extension NameRules {
 
     static let qualifiedFormError =
         Self.expression(
-            "a qualified name must consist of alphanumeric characters, '-', '_' or '.', and must start and end with an "
-                + "alphanumeric character",
+            "a valid label key must consist of alphanumeric characters, '-', '_' or '.', and must start and end with "
+                + "an alphanumeric character",
             pattern: "([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]",
             examples: ["MyName", "my.name", "123-abc"]
         ) + " with an optional DNS subdomain prefix and '/' (e.g. 'example.com/MyName')"

@@ -21,7 +21,20 @@
         return errors
     }
 
-    /// Validates an RFC 1035 label, which begins with a letter, as used for the names of Services.
+    /// Validates a DNS search domain: a subdomain whose labels may have underscores (KEP-4427).
+    package static func searchDomain(_ value: String) -> [String] {
+        let underscore = UInt8(ascii: "_")
+        let labels = value.utf8.split(separator: UInt8(ascii: "."), omittingEmptySubsequences: false)
+        let isValid = labels.allSatisfy { label in
+            let rest = label.dropFirst(label.first == underscore ? 1 : 0)
+            return Self.isDNSLabel(rest.map { $0 == underscore ? UInt8(ascii: "-") : $0 })
+        }
+        let isLong = value.utf8.count > Self.subdomainMax
+        return (isLong ? ["must be no more than \(Self.subdomainMax) characters"] : [])
+            + (isValid ? [] : [Self.searchDomainError])
+    }
+
+    /// Validates an RFC 1035 label, which begins with a letter.
     package static func dns1035Label(_ value: String) -> [String] {
         var errors = Self.lengthErrors(value, max: Self.labelMax)
         if !Self.isDNSLabel(value.utf8) || !(value.utf8.first.map(Self.isLowerLetter) ?? false) {
@@ -45,8 +58,9 @@
         return ["/", "%"].filter(value.contains).map { "may not contain '\($0)'" }
     }
 
-    static func lengthErrors(_ value: some StringProtocol, max: Int) -> [String] {
-        value.utf8.count > max ? ["must be no more than \(max) bytes"] : []
+    /// - Parameter unit: the message's word for bytes, which Kubernetes calls so only in labels.
+    static func lengthErrors(_ value: some StringProtocol, max: Int, unit: String = "characters") -> [String] {
+        value.utf8.count > max ? ["must be no more than \(max) \(unit)"] : []
     }
 
     static func isDNSLabel(_ bytes: some BidirectionalCollection<UInt8>) -> Bool {

@@ -22,19 +22,16 @@ package enum QuotaUsage {
             usage["pods"] = Quantity(1)
             usage.merge(
                 Self.amounts(
-                    requests: PodResources.requests(of: pod.spec),
-                    limits: PodResources.limits(of: pod.spec)
+                    requests: PodResources.requests(of: pod),
+                    limits: PodResources.limits(of: pod)
                 )
             ) { $1 }
         case CoreV1.Service.schema: usage.merge(Self.service(CoreV1.Service(underlying: object))) { $1 }
         case CoreV1.PersistentVolumeClaim.schema:
             usage.merge(Self.claim(CoreV1.PersistentVolumeClaim(underlying: object))) { $1 }
-        case ResourceV1beta1.ResourceClaim.schema:
-            for request in ResourceV1beta1.ResourceClaim(underlying: object).spec.devices.requests {
-                // A request for all devices counts as the most that it can get.
-                let count = request.allocationMode == "All" ? Int64(ResourceClaims.devicesMax) : request.count
-                let name = request.deviceClassName + Self.devicesSuffix
-                usage[name] = (usage[name] ?? .zero) + Quantity(count)
+        case ResourceV1.ResourceClaim.schema:
+            for (name, count) in DeviceQuota.counts(of: ResourceV1.ResourceClaim(underlying: object)) {
+                usage[name + Self.devicesSuffix] = count
             }
         default: break
         }
@@ -45,7 +42,8 @@ package enum QuotaUsage {
     package static func concerns(_ name: String, _ resource: GroupResource) -> Bool {
         if name == "count/\(resource)" { return true }
         if resource.group == "resource.k8s.io" {
-            return resource.resource == "resourceclaims" && name.hasSuffix(Self.devicesSuffix)
+            let isExtended = name.hasPrefix("requests.") && Self.isExtended(name)
+            return resource.resource == "resourceclaims" && (isExtended || name.hasSuffix(Self.devicesSuffix))
         }
         guard resource.group.isEmpty else { return false }
         switch resource.resource {
@@ -71,13 +69,16 @@ package enum QuotaUsage {
         return now <= deletion.instant + .seconds(seconds)
     }
 
+    private static func isExtended(_ name: String) -> Bool {
+        name.contains("/") && (!name.contains("kubernetes.io/") || name.contains(ResourceClaims.classResourcePrefix))
+    }
+
     /// Amounts by the names that quotas give them.
     static func amounts(requests: [String: Quantity], limits: [String: Quantity]) -> [String: Quantity] {
         var usage: [String: Quantity] = [:]
         for (name, amount) in requests {
-            let isExtended = name.contains("/") && !name.contains("kubernetes.io/")
             if Self.computed.contains(name) || name.hasPrefix("hugepages-") { usage[name] = amount }
-            if usage[name] != nil || isExtended { usage["requests.\(name)"] = amount }
+            if usage[name] != nil || Self.isExtended(name) { usage["requests.\(name)"] = amount }
         }
         for (name, amount) in limits where Self.computed.contains(name) { usage["limits.\(name)"] = amount }
         return usage

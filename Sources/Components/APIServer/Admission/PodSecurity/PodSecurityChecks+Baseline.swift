@@ -102,6 +102,31 @@ extension PodSecurityChecks {
         )
     }
 
+    /// Checks that no probe or hook names a host, to which the kubelet would connect from the node's network.
+    static func probeHosts(_ pod: PodUnderCheck) -> PodSecurityViolation? {
+        var hosts: TextSet = []
+        var names: [String] = []
+        for container in pod.spec.allContainers {
+            var named: [String?] = []
+            for probe in [container.livenessProbe, container.readinessProbe, container.startupProbe] {
+                named += [probe?.handler.httpGet?.host, probe?.handler.tcpSocket?.host]
+            }
+            for hook in [container.lifecycle?.postStart, container.lifecycle?.preStop] {
+                named += [hook?.httpGet?.host, hook?.tcpSocket?.host]
+            }
+            let own = named.compactMap { $0 }.filter { !$0.isEmpty }
+            hosts.formUnion(own)
+            if !own.isEmpty { names.append(container.name) }
+        }
+        guard !names.isEmpty else { return nil }
+        let reason = "probe or lifecycle host"
+        return PodSecurityViolation(
+            reason: reason,
+            detail: "\(PodUnderCheck.containers(names.sorted())) \(names.count == 1 ? "uses" : "use") "
+                + "\(PodUnderCheck.plural(reason, hosts.count)) \(PodUnderCheck.quoted(hosts.sorted()))"
+        )
+    }
+
     static func privileged(_ pod: PodUnderCheck) -> PodSecurityViolation? {
         let names = pod.names { $0.security?.privileged == true }
         guard !names.isEmpty else { return nil }

@@ -17,25 +17,32 @@ struct ResourceQuotaAdmission: AdmissionStep {
             .filter { Self.concerns($0, attributes) }
         guard !quotas.isEmpty else { return }
         for quota in quotas { try Self.checkCompleteness(quota, attributes) }
-        let delta = self.delta(attributes).filter { !$0.value.isZero }
-        guard !delta.isEmpty else { return }
+        let extended = try await self.extendedUsage(attributes)
+        let deltas = quotas.map { quota in
+            (quota, self.delta(attributes, for: quota).merging(extended) { $1 }.filter { !$0.value.isZero })
+        }
         // All quotas are checked before any is charged.
-        for quota in quotas { _ = try Self.charged(quota, delta: delta, attributes: attributes) }
+        for (quota, delta) in deltas { _ = try Self.charged(quota, delta: delta, attributes: attributes) }
         guard !attributes.isDryRun else { return }
-        for quota in quotas { try await self.charge(quota, delta: delta, attributes: &attributes) }
+        for (quota, delta) in deltas where !delta.isEmpty {
+            try await self.charge(quota, delta: delta, attributes: &attributes)
+        }
     }
 
     func undo(_ attributes: AdmissionAttributes) async {
         for charge in attributes.quotaCharges { await self.giveBack(charge) }
     }
 
-    /// True if the write can raise usage: a creation, an update of a Service or PVC, or the resize of a pod.
+    /// True if the write can raise usage: a creation, an update of a Service or PVC, the resize of a pod, or its
+    /// move to another scope.
     private static func isCounted(_ attributes: AdmissionAttributes) -> Bool {
         if attributes.isResize { return true }
         guard attributes.subresource.isEmpty, attributes.definition.isNamespaced else { return false }
         switch attributes.operation {
         case .create: return true
-        case .update: return attributes.isOn(CoreV1.Service.self) || attributes.isOn(CoreV1.PersistentVolumeClaim.self)
+        case .update:
+            if let old = attributes.old, QuotaScope.changes(from: old, to: attributes.object) { return true }
+            return attributes.isOn(CoreV1.Service.self) || attributes.isOn(CoreV1.PersistentVolumeClaim.self)
         case .delete, .connect: return false
         }
     }
@@ -62,16 +69,28 @@ struct ResourceQuotaAdmission: AdmissionStep {
         }
     }
 
-    /// The increase in quota usage caused by the write.
-    private func delta(_ attributes: AdmissionAttributes) -> [String: Quantity] {
+    /// The increase in a quota's usage caused by the write. An object that enters the quota's scope counts in full.
+    private func delta(_ attributes: AdmissionAttributes, for quota: CoreV1.ResourceQuota) -> [String: Quantity] {
         let resource = attributes.definition.groupResource
         let now = self.clock.now()
         var usage = QuotaUsage.of(attributes.object, resource, now: now)
-        guard let old = attributes.old else { return usage }
+        guard let old = attributes.old, QuotaScope.covers(quota.spec, old) else { return usage }
         for (name, amount) in QuotaUsage.of(old, resource, now: now) {
             usage[name] = usage[name].map { max(.zero, $0 - amount) }
         }
         return usage
+    }
+
+    /// The extended resources that a new ResourceClaim uses; none for other kinds.
+    private func extendedUsage(_ attributes: AdmissionAttributes) async throws -> [String: Quantity] {
+        guard let claim = attributes.object(as: ResourceV1.ResourceClaim.self) else { return [:] }
+        var (pod, claims) = (CoreV1.Pod?.none, [ResourceV1.ResourceClaim]())
+        if let owner = DeviceQuota.owner(of: claim) {
+            pod = try await self.stored.find(CoreV1.Pod.self, namespace: attributes.namespace, name: owner.name)
+            claims = try await self.stored.list(ResourceV1.ResourceClaim.self, namespace: attributes.namespace)
+        }
+        let classes = try await self.stored.list(ResourceV1.DeviceClass.self)
+        return DeviceQuota(classes: classes, claims: claims).usage(of: claim, pod: pod, now: self.clock.now())
     }
 
     /// Returns the quota with the charge added; nil if the quota limits none of the charged resources.

@@ -37,6 +37,7 @@ extension ResourceService {
             ObjectRules.deduplicateOwners(of: &edited, call)
             // Defaulted fields also belong to the writer.
             ObjectRules.setDefaults(&edited)
+            PodSubresources.confine(&edited, to: call.subresource, of: served)
             try FieldTracking(call, now: self.clock.now()).update(&edited, from: served)
             return edited
         }
@@ -166,7 +167,7 @@ extension ResourceService {
             guard call.codec.definition.strategy.allowsUnconditionalUpdate else {
                 let error = FieldError.invalid(
                     "metadata.resourceVersion",
-                    .raw("0x0"),
+                    .integer(0),
                     "must be specified for an update"
                 )
                 let resource = GroupKind(group: call.definition.group, kind: call.definition.plural)

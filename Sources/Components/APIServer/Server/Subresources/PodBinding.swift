@@ -54,6 +54,10 @@ struct PodBinding: Sendable {
         var pod = pod
         pod.spec.nodeName = binding.target.name
         for (key, value) in binding.metadata.annotations { pod.metadata.annotations[key] = value }
+        if self.service.features.has(.podTopologyLabelsAdmission), !binding.metadata.labels.isEmpty {
+            pod.metadata.labels.merge(binding.metadata.labels) { $1 }
+        }
+        pod.status.nominatedNodeName = ""
         pod.status.conditions.removeAll { $0.type == .podScheduled }
         pod.status.conditions.append(
             CoreV1.PodCondition {

@@ -162,10 +162,23 @@ struct PodEviction: Sendable {
         }
         guard status.disruptionsAllowed == 0 else { return nil }
         return Self.tooMany(
-            "The disruption budget \(budget.metadata.name) needs \(status.desiredHealthy) healthy pods "
-                + "and has \(status.currentHealthy) currently",
+            "The disruption budget \(budget.metadata.name) \(Self.obstacle(status))",
             retryAfterSeconds: 0
         )
+    }
+
+    /// The reason why a budget allows no disruption, as the end of a sentence.
+    private static func obstacle(_ status: PolicyV1.PodDisruptionBudgetStatus) -> String {
+        let refusal = "does not allow evicting pods currently"
+        let condition = status.conditions.first { $0.type == "DisruptionAllowed" }
+            .flatMap { $0.status == .false && !$0.message.isEmpty ? $0 : nil }
+        if let condition, condition.reason == "SyncFailed" {
+            return "\(refusal) because it failed sync: \(condition.message)"
+        }
+        if status.currentHealthy <= status.desiredHealthy {
+            return "needs \(status.desiredHealthy) healthy pods and has \(status.currentHealthy) currently"
+        }
+        return condition.map { "\(refusal) (\($0.reason)): \($0.message)" } ?? refusal
     }
 
     private static func unsettled(_ budget: PolicyV1.PodDisruptionBudget) -> StatusError {

@@ -88,6 +88,7 @@ enum AutoscalerAnnotations {
             "StabilizationWindowSeconds": rules.stabilizationWindowSeconds.map { .integer(Int64($0)) } ?? .null,
             "SelectPolicy": rules.selectPolicy.map { .string($0.rawValue) } ?? .null,
             "Policies": policies.isEmpty ? .null : .array(policies),
+            "Tolerance": rules.tolerance.map { .string($0.string) } ?? .null,
         ]
     }
 

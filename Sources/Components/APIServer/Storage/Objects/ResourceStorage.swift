@@ -60,6 +60,14 @@ struct ResourceStorage: Sendable {
         try await self.recent(self.codec.keys.key(namespace: namespace, name: name)).map { try self.codec.decode($0) }
     }
 
+    /// Returns an object's labels, possibly slightly stale, without decoding the rest; nil if there is no such object.
+    func labels(namespace: String, name: String) async throws -> [String: String]? {
+        let key = self.codec.keys.key(namespace: namespace, name: name)
+        guard let stored = try await self.store.get(key, revision: ReadRevision.recent).value else { return nil }
+        return try StoredFields.labels(of: stored.value, self.codec.definition.schema)
+            ?? self.codec.decode(stored).objectMeta.labels
+    }
+
     /// Reads a key's value, possibly slightly stale. An object just created through another server is still found.
     private func recent(_ key: [UInt8]) async throws -> StoredValue? {
         if let value = try await self.store.get(key, revision: ReadRevision.recent).value { return value }
@@ -101,12 +109,15 @@ struct ResourceStorage: Sendable {
         case delete(Message)
     }
 
-    private func step(_ change: Change, of current: Message, known: StoredValue, isDryRun: Bool) throws -> Step {
+    private func step(_ change: Change, of current: Message, known: StoredValue, isDryRun: Bool) async throws -> Step {
         switch change {
         case .none: return .nothing(.success(.unchanged(current)))
         case .write(let object):
             let bytes = try self.codec.encode(object)
-            if bytes == known.value { return .nothing(.success(.unchanged(current))) }
+            // A write without a change still brings an object to the storage version, which migrations rely on.
+            if bytes == known.value, try await (self.store as? ConvertedStore)?.isOutdated(known.key) != true {
+                return .nothing(.success(.unchanged(current)))
+            }
             return isDryRun ? .nothing(.success(.written(object))) : .put(object, bytes)
         case .delete: return isDryRun ? .nothing(.success(.deleted(current))) : .delete(current)
         }
@@ -127,7 +138,7 @@ struct ResourceStorage: Sendable {
             let current = try self.codec.decode(known)
             let step: Step
             do {
-                step = try self.step(try await change(current), of: current, known: known, isDryRun: isDryRun)
+                step = try await self.step(change(current), of: current, known: known, isDryRun: isDryRun)
             } catch {
                 step = .nothing(.failure(error))
             }

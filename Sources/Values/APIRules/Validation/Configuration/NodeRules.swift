@@ -7,10 +7,15 @@ enum NodeRules {
 
     static func register(_ table: inout ValidationRules.Registration) {
         table.always(CoreV1.Node.self) { node in
-            Self.taintErrors(node.spec.taints) + Self.amountErrors(node.status)
+            Self.taintErrors(node.spec.taints) + Self.amountErrors(node.status) + Self.featureErrors(node.status)
                 + Self.networkErrors(node.spec.podCIDRs, "spec.podCIDRs")
         }
-        table.onStatus(CoreV1.Node.self) { node, _ in Self.amountErrors(node.status) }
+        table.onCreate(CoreV1.Node.self) { node in
+            guard let bytes = node.status.nodeInfo.swap?.capacity, bytes <= 0 else { return [] }
+            // Kubernetes reports the error under this path.
+            return [.invalid("metadata.nodeSwapStatus.capacity", .integer(bytes), "must be greater than zero")]
+        }
+        table.onStatus(CoreV1.Node.self) { node, _ in Self.amountErrors(node.status) + Self.featureErrors(node.status) }
         table.onUpdate(CoreV1.Node.self) { node, old in
             var errors: [FieldError] = []
             if !old.spec.podCIDRs.isEmpty, node.spec.podCIDRs != old.spec.podCIDRs {
@@ -37,6 +42,36 @@ enum NodeRules {
         }
     }
 
+    /// Validates `declaredFeatures`: sorted names such as `MyFeature/mySubFeature`, each of them once (KEP-5328).
+    private static func featureErrors(_ status: CoreV1.NodeStatus) -> [FieldError] {
+        let names = status.declaredFeatures
+        var errors: [FieldError] = []
+        for (index, name) in names.enumerated() {
+            let place = FieldPath("status.declaredFeatures").index(index)
+            if index > 0, name.utf8.elementsEqual(names[index - 1].utf8) {
+                errors.append(.duplicate(place, .string(name)))
+            } else if index > 0, name.utf8.lexicographicallyPrecedes(names[index - 1].utf8) {
+                errors.append(.invalid(place, name, "list must be sorted alphabetically"))
+            }
+            guard let problem = Self.problem(withFeature: name) else { continue }
+            errors.append(.invalid(place, name, "invalid feature name \(GoSyntax.quoted(name)): \(problem)"))
+        }
+        return errors
+    }
+
+    private static func problem(withFeature name: String) -> String? {
+        guard name.utf8.count <= NameRules.subdomainMax else {
+            return "must be no more than \(NameRules.subdomainMax) characters"
+        }
+        let words = name.utf8.split(separator: UInt8(ascii: "/"), omittingEmptySubsequences: false)
+        let areValid = words.allSatisfy { word in
+            word.first.map(NameRules.isDigit) == false && word.allSatisfy(NameRules.isAlphanumeric)
+        }
+        if areValid, name.utf8.first.map(NameRules.isLowerAlphanumeric) == false { return nil }
+        return "must start with an UpperCamelCase segment, with subsequent segments separated by '/' (e.g., MyFeature "
+            + "or MyFeature/mySubFeature), and contain only alphanumeric characters and slashes"
+    }
+
     private static func taintErrors(_ taints: [CoreV1.Taint]) -> [FieldError] {
         // Kubernetes reports taint errors under this path.
         let path: FieldPath = "metadata.taints"
@@ -50,9 +85,7 @@ enum NodeRules {
             }
             errors += Check.oneOf(taint.effect, supported: Self.effects, at: place.child("effect"))
             if !seen.insert("\(taint.key)/\(taint.effect)").inserted {
-                let texts = [("Key", taint.key), ("Value", taint.value), ("Effect", taint.effect.rawValue)]
-                let fields = texts.map { "\($0):\(GoSyntax.quoted($1)), " }.joined()
-                var error = FieldError.duplicate(place, .raw("core.Taint{\(fields)TimeAdded:(*v1.Time)(nil)}"))
+                var error = FieldError.duplicate(place, .structure(taint))
                 error.detail = "taints must be unique by key and effect pair"
                 errors.append(error)
             }
@@ -66,8 +99,8 @@ enum NodeRules {
         let families = Set(networks.map { $0.contains(":") })
         if networks.count > families.count {
             let detail = "may specify no more than one CIDR for each IP family"
-            errors.append(.invalid(path, .raw(GoSyntax.list(networks)), detail))
+            errors.append(.invalid(path, .list(networks), detail))
         }
-        return errors + Check.unique(networks.enumerated().map { ($1, path.index($0)) })
+        return errors
     }
 }

@@ -10,8 +10,9 @@ enum AutoscalerRules {
         table.always(AutoscalingV2.HorizontalPodAutoscaler.self) { autoscaler in
             let path: FieldPath = "spec"
             let spec = autoscaler.spec
+            let needsGroup = spec.scaleTargetRef.kind != "ReplicationController"
             return Self.replicaErrors(spec, path)
-                + Self.errors(spec.scaleTargetRef, path.child("scaleTargetRef"))
+                + Self.errors(spec.scaleTargetRef, path.child("scaleTargetRef"), needsGroup: needsGroup)
                 + MetricRules.errors(spec, path.child("metrics"))
                 + Self.errors(spec.behavior?.scaleUp, path.child("behavior.scaleUp"))
                 + Self.errors(spec.behavior?.scaleDown, path.child("behavior.scaleDown"))
@@ -37,18 +38,30 @@ enum AutoscalerRules {
         var errors: [FieldError] = []
         let (min, max) = (spec.minReplicas, spec.maxReplicas)
         let place = path.child("maxReplicas")
-        if max < 1 { errors.append(.invalid(place, .integer(max), "must be greater than 0")) }
+        if max == 0 { errors.append(.required(place, "must be set and greater than 0")) }
+        if max < 0 { errors.append(.invalid(place, .integer(max), "must be greater than or equal to 1")) }
         if let min, max < min {
             errors.append(.invalid(place, .integer(max), "must be greater than or equal to `minReplicas`"))
         }
         return errors
     }
 
-    static func errors(_ reference: AutoscalingV2.CrossVersionObjectReference, _ path: FieldPath) -> [FieldError] {
-        [("kind", reference.kind), ("name", reference.name)].flatMap { field, value in
-            let place = path.child(field)
-            return value.isEmpty ? [.required(place)] : Check.name(value, at: place, rule: NameRules.pathSegment)
+    /// - Parameter needsGroup: true if the object cannot be one of the core API group.
+    static func errors(
+        _ reference: AutoscalingV2.CrossVersionObjectReference,
+        _ path: FieldPath,
+        needsGroup: Bool = false
+    ) -> [FieldError] {
+        var errors = Check.name(required: reference.kind, path.child("kind"), NameRules.pathSegment)
+        errors += Check.name(required: reference.name, path.child("name"), NameRules.pathSegment)
+        let (version, place) = (reference.apiVersion, path.child("apiVersion"))
+        let parts = version.utf8.split(separator: UInt8(ascii: "/"), omittingEmptySubsequences: false)
+        if parts.count > 2 {
+            errors.append(.invalid(place, version, "unexpected GroupVersion string: \(version)"))
+        } else if needsGroup, parts.count < 2 || parts[0].isEmpty {
+            errors.append(.invalid(place, version, "apiVersion must specify API group"))
         }
+        return errors
     }
 
     private static func errors(_ rules: AutoscalingV2.HPAScalingRules?, _ path: FieldPath) -> [FieldError] {
@@ -75,6 +88,9 @@ enum AutoscalerRules {
             errors += Check.positive(policy.value, place.child("value"))
             errors += Check.positive(policy.periodSeconds, place.child("periodSeconds"))
             errors += Self.limitErrors(policy.periodSeconds, max: Self.periodSecondsMax, place.child("periodSeconds"))
+        }
+        if let tolerance = rules.tolerance?.amount, tolerance.sign < 0 {
+            errors.append(.invalid(path.child("tolerance"), tolerance.description, Check.nonNegative))
         }
         return errors
     }

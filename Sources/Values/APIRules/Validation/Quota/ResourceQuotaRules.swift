@@ -4,6 +4,7 @@ internal import KubernetesAPI
 enum ResourceQuotaRules {
     private static let scopes: [CoreV1.ResourceQuotaScope] = [
         .terminating, .notTerminating, .bestEffort, .notBestEffort, .priorityClass, .crossNamespacePodAffinity,
+        .volumeAttributesClass,
     ]
     private static let existing: [CoreV1.ResourceQuotaScope] = [
         .terminating, .notTerminating, .bestEffort, .notBestEffort, .crossNamespacePodAffinity,
@@ -29,7 +30,7 @@ enum ResourceQuotaRules {
     private static func errors(_ spec: CoreV1.ResourceQuotaSpec, _ path: FieldPath) -> [FieldError] {
         var errors = Self.errors(spec.hard, path.child("hard"))
         let names = spec.hard.keys.sorted()
-        let shown = BadValue.raw(GoSyntax.list(spec.scopes, of: "core.ResourceQuotaScope"))
+        let shown = BadValue.list(spec.scopes)
         for scope in spec.scopes {
             let place = path.child("scopes")
             if !Self.scopes.contains(scope) { errors.append(.invalid(place, shown, "unsupported scope")) }
@@ -73,7 +74,7 @@ enum ResourceQuotaRules {
         case .exists, .doesNotExist:
             guard !requirement.values.isEmpty else { break }
             let detail = "must be no value when `operator` is 'Exist' or 'DoesNotExist' for scope selector"
-            errors.append(.invalid(path.child("values"), .raw(GoSyntax.list(requirement.values)), detail))
+            errors.append(.invalid(path.child("values"), .list(requirement.values), detail))
         default:
             errors.append(.invalid(path.child("operator"), requirement.operator, "not a valid selector operator"))
         }
@@ -84,7 +85,9 @@ enum ResourceQuotaRules {
     private static func misfits(_ scope: CoreV1.ResourceQuotaScope, _ names: [String]) -> [String] {
         guard Self.scopes.contains(scope) else { return [] }
         return names.filter { name in
-            guard QuotaNames.isQuota(name), name != "pods" else { return false }
+            guard QuotaNames.isQuota(name) else { return false }
+            if scope == .volumeAttributesClass { return name != "persistentvolumeclaims" && name != "requests.storage" }
+            if name == "pods" { return false }
             if scope == .bestEffort { return true }
             return !["cpu", "memory", "limits.cpu", "limits.memory", "requests.cpu", "requests.memory"].contains(name)
         }

@@ -85,33 +85,39 @@ enum JobRules {
                 errors.append(.invalid(place, value, "can only be modified in tandem with spec.parallelism"))
             }
         }
-        if spec.template != Self.template(spec.template, allowedFor: old) {
-            let text = String(
-                decoding: MessageJSONEncoder.encode(spec.template.underlying, withTypeMeta: false),
-                as: UTF8.self
-            )
-            errors.append(.invalid(path.child("template"), .raw(text), Check.immutable))
+        if !Self.isAtRest(old), spec.template != old.spec.template {
+            errors.append(.invalid(path.child("template"), .message(spec.template), Check.immutable))
+        } else if spec.template.spec != Self.adjusted(old.spec.template.spec, to: spec.template.spec) {
+            errors.append(.invalid(path.child("template.spec"), .message(spec.template.spec), Check.immutable))
         }
         return errors
     }
 
-    /// Returns the old template with the allowed changes: a suspended Job that has not started may change its pods'
-    /// labels, annotations and scheduling constraints.
-    private static func template(
-        _ template: CoreV1.PodTemplateSpec,
-        allowedFor old: BatchV1.Job
-    ) -> CoreV1.PodTemplateSpec {
-        guard old.spec.suspend == true, old.status.startTime == nil else { return old.spec.template }
-        var allowed = old.spec.template
-        allowed.metadata.labels = template.metadata.labels
-        allowed.metadata.annotations = template.metadata.annotations
-        allowed.spec.nodeSelector = template.spec.nodeSelector
-        allowed.spec.tolerations = template.spec.tolerations
-        allowed.spec.schedulingGates = template.spec.schedulingGates
+    /// True if the Job is suspended, and either never ran or has had its pods stopped.
+    private static func isAtRest(_ job: BatchV1.Job) -> Bool {
+        let isStopped = job.status.conditions.contains { $0.type == .suspended && $0.status == .true }
+        return job.spec.suspend == true && job.status.active == 0 && (job.status.startTime == nil || isStopped)
+    }
+
+    /// Returns the old pod spec with the changes that a Job at rest allows: those of its scheduling constraints and of
+    /// its containers' resources (KEP-5440).
+    private static func adjusted(_ old: CoreV1.PodSpec, to new: CoreV1.PodSpec) -> CoreV1.PodSpec {
+        func copyResources(from sent: [CoreV1.Container], to containers: inout [CoreV1.Container]) {
+            for (index, container) in zip(containers.indices, sent) {
+                containers[index].resources = container.resources
+            }
+        }
+        guard old != new else { return old }
+        var allowed = old
+        copyResources(from: new.containers, to: &allowed.containers)
+        copyResources(from: new.initContainers, to: &allowed.initContainers)
+        allowed.nodeSelector = new.nodeSelector
+        allowed.tolerations = new.tolerations
+        allowed.schedulingGates = new.schedulingGates
         // Only the node affinity may change, not the pod affinity.
-        var affinity = allowed.spec.affinity ?? CoreV1.Affinity()
-        affinity.nodeAffinity = template.spec.affinity?.nodeAffinity
-        allowed.spec.affinity = template.spec.affinity == nil && affinity.underlying.isEmpty ? nil : affinity
+        var affinity = allowed.affinity ?? CoreV1.Affinity()
+        affinity.nodeAffinity = new.affinity?.nodeAffinity
+        allowed.affinity = new.affinity == nil && affinity.underlying.isEmpty ? nil : affinity
         return allowed
     }
 }

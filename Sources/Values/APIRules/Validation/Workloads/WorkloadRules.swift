@@ -86,7 +86,7 @@ enum WorkloadRules {
         var errors = Check.countOrPercent(maxUnavailable, path.child("maxUnavailable"))
         errors += Check.countOrPercent(maxSurge, path.child("maxSurge"))
         if Self.isZero(maxUnavailable), Self.isZero(maxSurge) {
-            let value = BadValue(maxUnavailable)
+            let value = BadValue.message(maxUnavailable)
             errors.append(.invalid(path.child("maxUnavailable"), value, "may not be 0 when `maxSurge` is 0"))
         }
         return errors + Check.notMoreThanAll(maxUnavailable, path.child("maxUnavailable"))
@@ -106,7 +106,7 @@ enum WorkloadRules {
         guard let selector else { return [.required(path)] }
         var errors = Check.selector(selector, path)
         if selector.underlying.isEmpty {
-            errors.append(.invalid(path, .raw(GoSyntax.selector(selector)), "empty selector is invalid for \(owner)"))
+            errors.append(.invalid(path, .message(selector), "empty selector is invalid for \(owner)"))
         }
         return errors
     }
@@ -118,7 +118,7 @@ enum WorkloadRules {
         let labels = template.metadata.labels
         if let selector, (try? LabelSelector(selector))?.matches(labels) != false { return [] }
         let detail = "`selector` does not match template `labels`"
-        return [.invalid(path.child("metadata.labels"), .raw(GoSyntax.map(labels)), detail)]
+        return [.invalid(path.child("metadata.labels"), .map(labels), detail)]
     }
 
     /// Validates a workload's pod template: the selector must match it, and its pods must run until they are deleted.
@@ -129,8 +129,7 @@ enum WorkloadRules {
         at path: FieldPath
     ) -> [FieldError] {
         var errors = Self.mismatchErrors(of: template, selector: selector, path)
-        // A StatefulSet's pods also get volumes from its claim templates, so they are validated on creation.
-        errors += kind == "StatefulSet" ? PodRules.metadataErrors(template, path) : PodRules.errors(template, path)
+        errors += PodRules.errors(template, path)
         if template.spec.restartPolicy != .always {
             let place = path.child("spec").child("restartPolicy")
             errors.append(.notSupported(place, template.spec.restartPolicy, [.always]))
@@ -140,17 +139,5 @@ enum WorkloadRules {
             errors.append(.forbidden(place, "activeDeadlineSeconds in \(kind) is not Supported"))
         }
         return errors
-    }
-}
-
-extension BadValue {
-    /// A count or a percentage, as Go prints it.
-    init(_ value: IntStr.IntOrString?) {
-        guard let value else {
-            self = .null
-            return
-        }
-        let fields = "Type:\(value.isString ? 1 : 0), IntVal:\(value.intVal), StrVal:\(GoSyntax.quoted(value.strVal))"
-        self = .raw("intstr.IntOrString{\(fields)}")
     }
 }
