@@ -264,4 +264,25 @@ struct DeploymentTests {
         #expect(simulation.world.list(AppsV1.ReplicaSet.self).isEmpty)
         #expect(simulation.world.list(CoreV1.Pod.self).isEmpty)
     }
+
+    @Test func terminatingPodsAreCountedUntilTheyEnd() throws {
+        var simulation = self.simulation(self.deployment())
+        simulation.run()
+        let pod = ObjectKey(try #require(simulation.world.list(CoreV1.Pod.self).first).metadata)
+        simulation.delete(CoreV1.Pod.resource, pod, finalizer: "test/slow")
+        simulation.run()
+        #expect(try self.status(simulation).terminatingReplicas == 1)
+        #expect(try self.status(simulation).replicas == 3)
+        simulation.change(CoreV1.Pod.self, pod) { $0.status.phase = "Succeeded" }
+        simulation.run()
+        #expect(try self.status(simulation).terminatingReplicas == 0)
+    }
+
+    @Test func aLongNameIsShortenedForTheReplicaSet() {
+        var deployment = self.deployment(replicas: 0)
+        deployment.metadata.name = String(repeating: "a", count: 253)
+        var simulation = self.simulation(deployment)
+        simulation.run()
+        #expect(self.sets(simulation).map(\.metadata.name.utf8.count) == [253])
+    }
 }

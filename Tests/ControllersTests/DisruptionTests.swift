@@ -234,6 +234,7 @@ struct DisruptionTests {
         simulation.settle()
         let condition = try #require(simulation.world.get(CoreV1.Pod.self, key)?.status.conditions.first)
         #expect(condition.status == "False" && condition.reason.isEmpty)
+        #expect(condition.observedGeneration == 1)
     }
 
     @Test func aBudgetThatCanNeverBeMetSaysSo() throws {

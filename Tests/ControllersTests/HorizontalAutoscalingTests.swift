@@ -166,4 +166,24 @@ struct HorizontalAutoscalingTests {
         }
         #expect(workload.replicas() == 0)
     }
+
+    @Test(arguments: [("52m", 5), ("30m", 4), ("20m", 2)] as [(String, Int32)])
+    func eachDirectionHasItsTolerance(amount: String, expected: Int32) throws {
+        var workload = try Workload(replicas: 4, behavior: Self.atOnce)
+        workload.simulation.change(AutoscalingV2.HorizontalPodAutoscaler.self, Self.key) {
+            $0.spec.behavior?.scaleUp?.tolerance = Resource.Quantity(Quantity(milli: 10))
+            $0.spec.behavior?.scaleDown?.tolerance = Resource.Quantity(Quantity(milli: 500))
+        }
+        workload.use(Array(repeating: amount, count: 4))
+        #expect(workload.replicas() == expected)
+    }
+
+    @Test func utilizationIsThatOfThePodLevelRequest() throws {
+        var workload = try Workload(replicas: 1, behavior: Self.atOnce)
+        workload.simulation.change(CoreV1.Pod.self, ObjectKey(namespace: "default", name: "web-0")) {
+            $0.spec.resources = CoreV1.ResourceRequirements { $0.requests = ["cpu": Resource.Quantity(Quantity(1))] }
+        }
+        workload.use(["1"])
+        #expect(workload.replicas() == 2)
+    }
 }

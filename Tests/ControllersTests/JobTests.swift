@@ -134,6 +134,7 @@ struct JobTests {
         simulation.settle()
         #expect(try self.status(simulation).active == 0)
         #expect(try self.condition(simulation, "Suspended") == "JobSuspended")
+        #expect(try self.status(simulation).startTime == nil)
         // Pods that were stopped have not failed.
         #expect(try self.status(simulation).failed == 0)
         simulation.advance(by: .seconds(60))
@@ -170,5 +171,21 @@ struct JobTests {
         #expect(jobs.count { $0.failed == 1 && $0.conditions.last?.type == "Failed" } == 1000)
         #expect(simulation.events.count { $0.hasPrefix("BackoffLimitExceeded") } == 1000)
         #expect(simulation.world.list(CoreV1.Pod.self).count(where: \.metadata.finalizers.isEmpty) == 1000)
+    }
+
+    @Test func aPodThatAwaitsItsReplacementDoesNotBlockItsNamespace() {
+        var simulation = self.simulation(
+            self.job {
+                $0.spec.completionMode = "Indexed"
+                $0.spec.backoffLimitPerIndex = 1
+            }
+        )
+        self.end(&simulation, "Failed", exitCode: 1)
+        #expect(simulation.world.list(CoreV1.Pod.self).map(\.metadata.finalizers.count) == [1])
+        var namespace = CoreV1.Namespace { $0.metadata.name = "default" }
+        namespace.metadata.deletionTimestamp = MetaV1.Time(simulation.now)
+        simulation.create(namespace)
+        simulation.settle()
+        #expect(simulation.world.list(CoreV1.Pod.self).map(\.metadata.finalizers.count) == [0])
     }
 }

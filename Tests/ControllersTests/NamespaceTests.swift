@@ -9,6 +9,7 @@ struct NamespaceTests {
     private func simulation() -> Simulation {
         var simulation = Simulation([
             NamespaceController(), ServiceAccountController(), RootCAController(rootCAPEM: "PEM"),
+            ReplicaSetController(),
         ])
         simulation.create(
             CoreV1.Namespace {
@@ -67,5 +68,27 @@ struct NamespaceTests {
         simulation.settle()
         #expect(simulation.world.get(CoreV1.Namespace.self, self.key) == nil)
         #expect(simulation.actions.last == "finalize")
+    }
+
+    @Test func podsGoBeforeEverythingElse() throws {
+        var simulation = self.simulation()
+        simulation.create(
+            AppsV1.ReplicaSet {
+                ($0.metadata.namespace, $0.metadata.name) = ("team", "web")
+                $0.spec.selector = MetaV1.LabelSelector { $0.matchLabels = ["app": "web"] }
+                $0.spec.template.metadata.labels = ["app": "web"]
+            }
+        )
+        simulation.settle()
+        let pod = ObjectKey(try #require(simulation.world.list(CoreV1.Pod.self).first).metadata)
+        simulation.change(CoreV1.Pod.self, pod) { $0.metadata.finalizers = ["test/slow"] }
+        self.delete(&simulation)
+        simulation.settle()
+        #expect(simulation.actions == ["deleteAll pods"])
+        let conditions = simulation.world.get(CoreV1.Namespace.self, self.key)?.status.conditions ?? []
+        #expect(conditions.contains { $0.message == "Some resources are remaining: pods. has 1 resource instances" })
+        simulation.remove(CoreV1.Pod.resource, pod)
+        simulation.settle()
+        #expect(simulation.world.get(CoreV1.Namespace.self, self.key) == nil)
     }
 }

@@ -171,6 +171,23 @@ struct QuotaTests {
         simulation.settle()
         #expect(simulation.world.get(CoreV1.PersistentVolume.self, key) == nil)
     }
+
+    @Test func aPodThatLeavesAScopeIsNoLongerCounted() {
+        var simulation = Simulation([ResourceQuotaController(clock: FixedClock())])
+        simulation.create(self.pod("a"))
+        simulation.create(
+            CoreV1.ResourceQuota {
+                ($0.metadata.namespace, $0.metadata.name) = ("ns", "q")
+                $0.spec.hard["pods"] = Resource.Quantity(Quantity(1))
+                $0.spec.scopes = ["NotTerminating"]
+            }
+        )
+        simulation.settle()
+        #expect(simulation.world.list(CoreV1.ResourceQuota.self).first?.status.used["pods"]?.string == "1")
+        simulation.change(CoreV1.Pod.self, ObjectKey(namespace: "ns", name: "a")) { $0.spec.activeDeadlineSeconds = 9 }
+        simulation.settle()
+        #expect(simulation.world.list(CoreV1.ResourceQuota.self).first?.status.used["pods"]?.string == "0")
+    }
 }
 
 /// Always the same moment.

@@ -248,7 +248,7 @@ struct StatefulSetTests {
         simulation.settle()
         #expect(simulation.world.get(CoreV1.Pod.self, pod)?.metadata.labels[label] == "db-1")
         #expect(simulation.world.get(CoreV1.PersistentVolumeClaim.self, claim) != nil)
-        #expect(simulation.events.last == "SuccessfulCreate: create Claim data-db-1 Pod db-1 in StatefulSet db success")
+        #expect(simulation.events.last == "SuccessfulCreate: Create Claim data-db-1 Pod db-1 in StatefulSet db success")
     }
 
     @Test func billionsOfRefusedPodsLeaveAStatus() {
@@ -257,5 +257,14 @@ struct StatefulSetTests {
         simulation.create(self.set { ($0.spec.replicas, $0.spec.podManagementPolicy) = (.max, "Parallel") })
         simulation.settle()
         #expect(simulation.world.get(AppsV1.StatefulSet.self, self.key)?.status.observedGeneration == 1)
+    }
+
+    @Test(arguments: [(0, 1), (-1, 2)] as [(Int32, Int)])
+    func aNegativeHistoryLimitKeepsAllRevisions(limit: Int32, kept: Int) {
+        var simulation = self.simulation(self.set { $0.spec.revisionHistoryLimit = limit })
+        simulation.run()
+        simulation.change(AppsV1.StatefulSet.self, self.key) { $0.spec.template.spec.containers[0].image = "db:2" }
+        simulation.run()
+        #expect(simulation.world.list(AppsV1.ControllerRevision.self).count == kept)
     }
 }

@@ -85,7 +85,8 @@ package final class HorizontalPodAutoscalerController: Controller {
         }
         return Reconciliation(asking: queries.map(\.request)) { answers in
             var pass = start
-            let calculator = ReplicaCalculator(current: pass.current, pods: pods, now: pass.now)
+            let behavior = pass.autoscaler.spec.behavior
+            let calculator = ReplicaCalculator(current: pass.current, pods: pods, behavior: behavior, now: pass.now)
             if let proposal = pass.weigh(Array(zip(queries, answers)), by: calculator) {
                 let (spec, current, now) = (pass.autoscaler.spec, pass.current, pass.now)
                 let outcome = self.memories.withLock {

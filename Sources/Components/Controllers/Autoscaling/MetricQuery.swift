@@ -157,7 +157,7 @@ struct MetricQuery: Sendable {
             )
         }
         let current = AutoscalingV2.MetricValueStatus {
-            $0.averageValue = Self.quantity(found.average)
+            $0.averageValue = Self.quantity(found.average, format: name == "memory" ? .binarySI : .decimalSI)
             $0.averageUtilization = percent.map { _ in Int32(Int(replicas: found.usage)) }
         }
         return (found.replicas, current, percent == nil ? "" : " utilization (percentage of request)")
@@ -219,8 +219,9 @@ struct MetricQuery: Sendable {
         value.flatMap { try? Quantity($0.string ?? $0.text) }.map { Double($0.milliValue) }
     }
 
-    private static func quantity(_ thousandths: Double) -> Resource.Quantity {
-        Resource.Quantity(Quantity(milli: Int64(exactly: thousandths) ?? (thousandths < 0 ? -.max : .max)))
+    private static func quantity(_ thousandths: Double, format: Quantity.Format = .decimalSI) -> Resource.Quantity {
+        let milli = Int64(exactly: thousandths) ?? (thousandths < 0 ? -.max : .max)
+        return Resource.Quantity(Quantity(milli: milli, format: format))
     }
 
     private static func wrapping<Value>(_ context: String, _ body: () throws -> Value) throws -> Value {

@@ -30,6 +30,8 @@ struct ReplicaCalculator: Sendable {
     let current: Int
     /// The pods that its selector finds.
     let pods: [CoreV1.Pod]
+    /// The autoscaler's `spec.behavior`, which may have a tolerance for each direction (KEP-4951).
+    let behavior: AutoscalingV2.HorizontalPodAutoscalerBehavior?
     let now: Instant
 
     /// Computes the replica count for a per-pod metric.
@@ -81,7 +83,7 @@ struct ReplicaCalculator: Sendable {
     /// Computes the replica count for a metric of the whole workload, whose target is a total value.
     func replicas(for total: Double, target: Double) throws(Failure) -> Int {
         guard self.current > 0 else { return Int(replicas: (total / target).rounded(.up)) }
-        guard !self.pods.isEmpty || abs(1 - total / target) <= Self.tolerance else {
+        guard !self.pods.isEmpty || self.tolerates(total / target) else {
             throw Failure(
                 "unable to calculate ready pods: no pods returned by selector while calculating replica count"
             )
@@ -92,15 +94,25 @@ struct ReplicaCalculator: Sendable {
 
     /// Computes the replica count for a metric of the whole workload, whose target is a value per running replica.
     func replicas(for total: Double, targetPerPod target: Double, running: Int) -> Int {
-        abs(1 - total / (target * Double(running))) <= Self.tolerance
+        self.tolerates(total / (target * Double(running)))
             ? running : Int(replicas: (total / target).rounded(.up))
     }
 
-    /// Each pod's request of a resource, by its containers and sidecars or by one of them.
+    /// Each pod's request of a resource: at pod level, by its containers and sidecars, or by one of them.
     func requests(of resource: String, container only: String?) throws(Failure) -> [String: Double] {
         var requests: [String: Double] = [:]
         for pod in self.pods {
+            if only == nil, pod.spec.resources?.requests.isEmpty == false {
+                guard let request = PodResources.requests(of: pod.spec)[resource] else {
+                    throw Failure("missing pod-level request for \(resource) in Pod \(pod.metadata.name)")
+                }
+                requests[pod.metadata.name] = Double(request.milliValue)
+                continue
+            }
             let containers = pod.spec.containers + pod.spec.initContainers.filter { $0.restartPolicy == .always }
+            if let only, !containers.contains(where: { $0.name == only }) {
+                throw Failure("container \(only) not found in Pod \(pod.metadata.name)")
+            }
             for container in containers where only ?? container.name == container.name {
                 guard let request = container.resources.requests[resource] else {
                     throw Failure(
@@ -113,9 +125,16 @@ struct ReplicaCalculator: Sendable {
         return requests
     }
 
+    /// True if the ratio of a metric to its target is too close to 1 to act on.
+    private func tolerates(_ ratio: Double) -> Bool {
+        let down = self.behavior?.scaleDown?.tolerance?.amount.approximate ?? Self.tolerance
+        let up = self.behavior?.scaleUp?.tolerance?.amount.approximate ?? Self.tolerance
+        return 1 - down <= ratio && ratio <= 1 + up
+    }
+
     private func scaled(by ratio: Double, count: Double) -> Int {
         // A request of zero makes the ratio infinite or NaN.
-        guard ratio.isFinite, abs(1 - ratio) > Self.tolerance else { return self.current }
+        guard ratio.isFinite, !self.tolerates(ratio) else { return self.current }
         return Int(replicas: (ratio * count).rounded(.up))
     }
 

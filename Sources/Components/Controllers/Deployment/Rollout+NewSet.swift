@@ -11,7 +11,8 @@ extension Rollout {
             of: self.deployment.spec.template,
             collisionCount: self.deployment.status.collisionCount
         )
-        let name = "\(self.deployment.metadata.name)-\(hash)"
+        let room = NameRules.subdomainMax - hash.utf8.count - 1
+        let name = "\(self.deployment.metadata.name.prefix(room))-\(hash)"
         if collidesWith(name) { return .collision }
         var set = AppsV1.ReplicaSet()
         set.metadata.name = name

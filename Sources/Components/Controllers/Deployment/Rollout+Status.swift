@@ -36,7 +36,15 @@ extension Rollout {
         status.readyReplicas = self.allSets.reduce(0) { $0.plus($1.status.readyReplicas) }
         status.availableReplicas = Int32(clamping: available)
         status.unavailableReplicas = Int32(clamping: max(0, Self.replicas(of: self.allSets) - available))
+        status.terminatingReplicas = self.terminatingReplicas
         return status
+    }
+
+    /// The terminating pods of all ReplicaSets; nil while one has a status from before they were counted (KEP-3973).
+    private var terminatingReplicas: Int32? {
+        let statuses = self.allSets.map(\.status)
+        guard statuses.allSatisfy({ $0.terminatingReplicas != nil || $0.observedGeneration == 0 }) else { return nil }
+        return statuses.reduce(Int32(0)) { $0.plus($1.terminatingReplicas ?? 0) }
     }
 
     private func setAvailability(_ status: inout AppsV1.DeploymentStatus, now: Instant) {

@@ -21,6 +21,10 @@ package struct JobController: Controller {
         [
             .objects(BatchV1.Job.self),
             .dependents(CoreV1.Pod.self, of: BatchV1.Job.self) { $0.spec.selector },
+            Watch(CoreV1.Namespace.resource) { change, world in
+                guard change.metadata.isDeleting else { return [] }
+                return world.list(BatchV1.Job.self, namespace: change.metadata.name).map { ObjectKey($0.metadata) }
+            },
         ]
     }
 
@@ -42,7 +46,12 @@ package struct JobController: Controller {
             world
         )
         guard claim.writes.isEmpty else { return Reconciliation(claim.writes) }
-        var pass = JobPass(job, JobPods(claim.owned, of: job), now: now)
+        let pods = JobPods(claim.owned, of: job)
+        // A namespace's Jobs are deleted only after its pods, so a pod that waited for its replacement would block it.
+        if world.isTerminating(namespace: key.namespace) {
+            return Reconciliation(pods.held.map(Write.releaseFromJob))
+        }
+        var pass = JobPass(job, pods, now: now)
         let outcome = JobOutcome(decided: job.status) ?? pass.outcome
         if outcome == nil {
             pass.suspendOrResume()

@@ -144,6 +144,7 @@ struct JobPass {
         if self.isSuspended {
             self.dismiss(self.pods.active)
             guard !wasSuspended else { return }
+            self.updated.status.startTime = nil
             self.updated.status.set(
                 .suspended,
                 value: .true,

@@ -31,7 +31,7 @@ struct JobPods {
 
     var ready: Int { self.active.count(where: \.isReady) }
 
-    var terminating: [CoreV1.Pod] { self.all.filter { !$0.isTerminated && $0.metadata.deletionTimestamp != nil } }
+    var terminating: [CoreV1.Pod] { self.all.filter(\.isTerminating) }
 
     func isHeld(_ uid: String) -> Bool { self.heldUIDs.contains(uid) }
 

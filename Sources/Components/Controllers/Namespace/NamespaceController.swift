@@ -5,61 +5,78 @@ package import KubernetesClient
 internal import Wire
 
 /// Empties namespaces that are being deleted, and then removes their finalizer.
+///
+/// Pods go first, so that none runs without its NetworkPolicies or anything else that it relies on (KEP-5080).
 package struct NamespaceController: Controller {
     package static let name = "namespace-controller"
     /// Retry interval for a namespace whose deletion is still blocked.
     private static let retryPeriod = Duration.seconds(5)
 
+    /// The built-in resources that are deleted after the pods.
     private let contents: [GroupVersionResource]
 
     /// Makes the controller for all resources that the server serves.
     package init(resources: ResourceRegistry = .builtIn) {
-        // Pods are deleted after the controllers that would recreate them, and events after everything that emits them.
-        let late = [CoreV1.Pod.resource, CoreV1.Event.resource]
+        // Events are deleted after everything that emits them.
+        let (pods, events) = (CoreV1.Pod.resource, CoreV1.Event.resource)
         self.contents =
             resources.resources
             .filter { $0.isNamespaced && $0.verbs.contains(.deletecollection) && $0.isPrimary }
             .map(\.groupVersionResource)
-            .filter { !late.contains($0) } + late
+            .filter { $0 != pods && $0 != events } + [events]
     }
 
     package var watches: [Watch<ObjectKey>] {
-        [.objects(CoreV1.Namespace.self), .custom { Self.work($1, $2) }]
+        [.objects(CoreV1.Namespace.self), .custom { Self.work($1, $2) }, Watch(CoreV1.Pod.resource, keys: Self.work)]
             + self.contents.filter { $0 != CoreV1.Event.resource }.map { Watch($0, keys: Self.work) }
     }
 
     /// Maps a deleted object to its namespace: it may have been the last one blocking the namespace's deletion.
     private static func work(_ change: ObjectChange, _ world: borrowing World) -> [ObjectKey] {
-        guard change.new == nil else { return [] }
-        let key = ObjectKey(name: change.metadata.namespace)
-        return world.get(CoreV1.Namespace.self, key)?.metadata.isDeleting ?? false ? [key] : []
+        let name = change.metadata.namespace
+        guard change.new == nil, world.isTerminating(namespace: name) else { return [] }
+        return [ObjectKey(name: name)]
     }
 
     package func reconcile(_ key: ObjectKey, _ world: borrowing World, now: Instant) -> Reconciliation {
         guard let namespace = world.get(CoreV1.Namespace.self, key), namespace.metadata.isDeleting,
             namespace.spec.finalizers.contains(.kubernetes)
         else { return Reconciliation() }
-        var remaining: [(GroupVersionResource, [MetaV1.ObjectMeta])] = []
+        let pods = Self.objects(of: [CoreV1.Pod.resource], in: key.name, world: world)
+        guard pods.isEmpty else { return self.wait(namespace, for: pods, now: now) }
+        // The informers may lack the newest objects, so the server is asked before each stage ends.
+        let podRemoval = Self.removal(of: [CoreV1.Pod.resource], in: key.name)
         let contents = world.customResources.filter(\.isNamespaced).map(\.resource) + self.contents
-        for resource in contents {
-            let found = world[resource].objects(by: ObjectIndex.namespace.name, key.name)
-            if !found.isEmpty { remaining.append((resource, found.map { $0[1] })) }
+        let remaining = Self.objects(of: contents, in: key.name, world: world)
+        guard remaining.isEmpty else {
+            var result = self.wait(namespace, for: remaining, now: now)
+            if !result.writes.isEmpty { result.writes.insert(contentsOf: podRemoval, at: 0) }
+            return result
         }
-        let isFirstPass = namespace.status.conditions.isEmpty
-        guard isFirstPass || remaining.isEmpty else { return self.wait(namespace, for: remaining, now: now) }
-        // The informers may lack the newest objects, so the server is asked before the finalizer is removed.
-        var result = Reconciliation(contents.map { Write(.deleteAll($0, namespace: key.name)) })
-        if remaining.isEmpty {
-            result.writes += contents.map { Write(.requireNone($0, namespace: key.name)) }
-            var finalized = namespace
-            finalized.spec.finalizers.removeAll { $0 == .kubernetes }
-            var write = Write(.updateSubresource(finalized.underlying, "finalize"))
-            write.tolerated = [.notFound, .conflict]
-            result.writes.append(write)
-        } else {
-            result.writes.append(self.report(namespace, remaining, now: now))
+        var finalized = namespace
+        finalized.spec.finalizers.removeAll { $0 == .kubernetes }
+        let release = Write(.updateSubresource(finalized.underlying, "finalize")).tolerating(.notFound, .conflict)
+        return Reconciliation(podRemoval + Self.removal(of: contents, in: key.name) + [release])
+    }
+
+    /// The cached objects of those resources that have any in a namespace.
+    private static func objects(
+        of resources: [GroupVersionResource],
+        in namespace: String,
+        world: borrowing World
+    ) -> [(GroupVersionResource, [MetaV1.ObjectMeta])] {
+        var objects: [(GroupVersionResource, [MetaV1.ObjectMeta])] = []
+        for resource in resources {
+            let found = world[resource].objects(by: ObjectIndex.namespace.name, namespace)
+            if !found.isEmpty { objects.append((resource, found.map { $0[1] })) }
         }
-        return result
+        return objects
+    }
+
+    /// The writes that delete all objects of the resources, and then fail if any is left.
+    private static func removal(of resources: [GroupVersionResource], in namespace: String) -> [Write] {
+        resources.map { Write(.deleteAll($0, namespace: namespace)) }
+            + resources.map { Write(.requireNone($0, namespace: namespace)) }
     }
 
     /// Reports the remaining objects in the namespace's status, deletes any that are not being deleted yet, and
@@ -87,6 +104,13 @@ package struct NamespaceController: Controller {
         var updated = namespace
         updated.status.conditions = NamespaceConditions(remaining).merged(into: namespace.status.conditions, now: now)
         return .updateStatus(updated).tolerating(.notFound)
+    }
+}
+
+extension World {
+    /// True if the namespace is being deleted. The caller must watch namespaces.
+    func isTerminating(namespace: String) -> Bool {
+        self.get(CoreV1.Namespace.self, ObjectKey(name: namespace))?.metadata.isDeleting ?? false
     }
 }
 

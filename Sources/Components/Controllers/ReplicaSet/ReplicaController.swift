@@ -22,6 +22,7 @@ package struct ReplicaController<Owner: ReplicaOwner>: Controller {
         [
             .objects(Owner.self, indexes: [.owner]),
             .dependents(CoreV1.Pod.self, of: Owner.self) { $0.podSelector },
+            Watch(CoreV1.Namespace.resource) { _, _ in [] },
         ]
     }
 
@@ -34,7 +35,8 @@ package struct ReplicaController<Owner: ReplicaOwner>: Controller {
         guard claim.writes.isEmpty else { return Reconciliation(claim.writes) }
         let active = claim.owned.filter(\.isActive)
         var result = Reconciliation(isDeleting ? [] : self.scale(owner, active: active, world: world, now: now))
-        self.updateStatus(owner, active: active, into: &result, now: now)
+        let terminating = claim.owned.count(where: \.isTerminating)
+        self.updateStatus(owner, active: active, terminating: terminating, into: &result, now: now)
         return result
     }
 
@@ -46,6 +48,8 @@ package struct ReplicaController<Owner: ReplicaOwner>: Controller {
     ) -> [Write] {
         let missing = owner.replicas - active.count
         if missing >= 0 {
+            // A terminating namespace loses its pods first, and would refuse each replacement.
+            if world.isTerminating(namespace: owner.objectMeta.namespace) { return [] }
             return (0..<min(missing, Self.burstMax)).map { _ in Self.create(owner) }
         }
         let parent = owner.objectMeta.controllerReference?.uid
@@ -105,12 +109,14 @@ package struct ReplicaController<Owner: ReplicaOwner>: Controller {
     private func updateStatus(
         _ owner: Owner,
         active: [CoreV1.Pod],
+        terminating: Int,
         into result: inout Reconciliation,
         now: Instant
     ) {
         let templateLabels = owner.podTemplate.metadata.labels
         var status = owner.replicaStatus
         status.replicas = Int32(active.count)
+        status.terminatingReplicas = Int32(terminating)
         status.fullyLabeledReplicas = Int32(
             active.count { pod in
                 let labels = pod.metadata.labels

@@ -14,7 +14,7 @@ package protocol ReplicaOwner: TypedMessage {
     var podTemplate: CoreV1.PodTemplateSpec { get }
     /// The seconds a pod must be ready before it counts as available.
     var minReadySeconds: Int32 { get }
-    /// The replica status, which is the same for both kinds.
+    /// The replica status. A ReplicationController has no `terminatingReplicas`, and ignores it.
     var replicaStatus: AppsV1.ReplicaSetStatus { get set }
 }
 

@@ -32,13 +32,16 @@ package struct ResourceQuotaController: Controller {
                 let isCounted = old?.spec == new.spec && new.status.hard == new.spec.hard
                 return isCounted ? [] : [ObjectKey(new.metadata)]
             },
+            Watch(ResourceV1.DeviceClass.resource) { _, world in
+                world.list(CoreV1.ResourceQuota.self).map { ObjectKey($0.metadata) }
+            },
             .custom { self.work(CountedKind(resource: $0), change: $1, in: $2) },
         ] + self.builtIn.map { kind in Watch(kind.resource) { self.work(kind, change: $0, in: $1) } }
     }
 
     private func work(_ kind: CountedKind, change: ObjectChange, in world: borrowing World) -> [ObjectKey] {
-        guard kind.matters(change, now: self.clock.now()) else { return [] }
         let quotas = world.list(CoreV1.ResourceQuota.self, namespace: change.metadata.namespace)
+        guard !quotas.isEmpty, kind.matters(change, now: self.clock.now()) else { return [] }
         return quotas.map { ObjectKey($0.metadata) }
     }
 
@@ -60,6 +63,9 @@ package struct ResourceQuotaController: Controller {
                 }
             }
         }
+        if QuotaScope.covers(quota.spec, ResourceV1.ResourceClaim().underlying) {
+            Self.addExtendedUsage(in: key.namespace, world, now: now, to: &used)
+        }
         var result = Reconciliation()
         result.requeue(at: now + (world.unlisted.isEmpty ? Self.resyncInterval : Self.listingPeriod))
         let status = CoreV1.ResourceQuotaStatus {
@@ -74,6 +80,23 @@ package struct ResourceQuotaController: Controller {
         counted.status = status
         result.writes = [.updateStatus(counted).tolerating(.notFound)]
         return result
+    }
+
+    /// Adds the extended resources that a namespace's ResourceClaims use.
+    private static func addExtendedUsage(
+        in namespace: String,
+        _ world: borrowing World,
+        now: Instant,
+        to used: inout [String: Quantity]
+    ) {
+        let claims = world.list(ResourceV1.ResourceClaim.self, namespace: namespace)
+        let devices = DeviceQuota(classes: world.list(ResourceV1.DeviceClass.self), claims: claims)
+        for claim in claims {
+            let owner = ObjectKey(namespace: namespace, name: DeviceQuota.owner(of: claim)?.name ?? "")
+            for (name, amount) in devices.usage(of: claim, pod: world.get(CoreV1.Pod.self, owner), now: now) {
+                used[name]? += amount
+            }
+        }
     }
 }
 
@@ -104,7 +127,7 @@ extension ResourceQuotaController {
         /// True if a change releases or consumes quota that admission did not account for.
         func matters(_ change: ObjectChange, now: Instant) -> Bool {
             guard let old = change.old else { return false }
-            guard let new = change.new else { return true }
+            guard let new = change.new, !QuotaScope.changes(from: old, to: new) else { return true }
             return QuotaUsage.of(old, self.resource.groupResource, now: now)
                 != QuotaUsage.of(new, self.resource.groupResource, now: now)
         }

@@ -36,8 +36,8 @@ struct RevisionHistory {
         let claim = Claim<AppsV1.ControllerRevision>(by: owner, selector: selector, canAdopt: true, world)
         self.revisions = claim.owned.sorted { ($0.revision, $0.metadata.name) < ($1.revision, $1.metadata.name) }
         let latest = self.revisions.last?.revision ?? 0
-        let data = Self.patch(template)
-        if let present = Self.find(data, in: self.revisions) {
+        let data = Self.patch(template, hasNullTimestamps: label == Self.statefulHashLabel).encoded
+        if let present = Self.find(template, data: data, in: self.revisions) {
             self.hash = String(present.metadata.name.dropFirst(metadata.name.count + 1))
             self.collisionCount = collisionCount
             // A template that is used again becomes the latest revision.
@@ -66,7 +66,7 @@ struct RevisionHistory {
             $0.metadata.labels[label] = hash
             $0.metadata.annotations = metadata.annotations
             $0.metadata.ownerReferences = [MetaV1.OwnerReference(controller: owner)]
-            $0.data.raw = data.encoded
+            $0.data.raw = data
             $0.revision = latest &+ 1
         }
         self.writes = claim.writes + [.create(revision).tolerating(.alreadyExists)]
@@ -74,16 +74,19 @@ struct RevisionHistory {
 
     /// The template of a revision by its pods' label; nil where it is not kept any more.
     func template(hash: String) -> CoreV1.PodTemplateSpec? {
-        guard let revision = self.revisions.first(where: { $0.metadata.name == "\(self.owner)-\(hash)" }),
-            let template = (try? JSONParser.parse(revision.data.raw))?["spec"]?["template"]
-        else { return nil }
+        self.revisions.first { $0.metadata.name == "\(self.owner)-\(hash)" }.flatMap(Self.template(of:))
+    }
+
+    private static func template(of revision: AppsV1.ControllerRevision) -> CoreV1.PodTemplateSpec? {
+        guard let template = (try? JSONParser.parse(revision.data.raw))?["spec"]?["template"] else { return nil }
         var decoder = MessageJSONDecoder()
         return (try? decoder.decode(template, as: CoreV1.PodTemplateSpec.schema))
             .map(CoreV1.PodTemplateSpec.init(underlying:))
     }
 
-    /// Returns the writes that delete unused revisions, except the `limit` newest of them.
+    /// Returns the writes that delete unused revisions, except the `limit` newest of them. A negative limit keeps all.
     func cleanUp(limit: Int32?, inUse: Set<String>) -> [Write] {
+        guard limit ?? 0 >= 0 else { return [] }
         let idle = self.revisions.filter { revision in
             let hash = String(revision.metadata.name.dropFirst(self.owner.count + 1))
             return hash != self.hash && !inUse.contains(hash)
@@ -91,22 +94,36 @@ struct RevisionHistory {
         return idle.prefix(max(0, idle.count - Int(limit ?? 10))).map { .delete($0) }
     }
 
-    /// Returns the latest revision with this data, even if its JSON members are in another order.
+    /// Returns the latest revision of this template, even if another release wrote its JSON differently.
     private static func find(
-        _ data: JSONValue,
+        _ template: CoreV1.PodTemplateSpec,
+        data: [UInt8],
         in revisions: [AppsV1.ControllerRevision]
     ) -> AppsV1.ControllerRevision? {
-        let bytes = data.encoded
-        return revisions.last { $0.data.raw == bytes }
-            ?? revisions.last { (try? JSONParser.parse($0.data.raw)) == data }
+        revisions.last { $0.data.raw == data || Self.template(of: $0)?.json() == template.json() }
     }
 
     /// A patch that brings the template back: what `kubectl rollout undo` sends. Clients compare it byte by byte with
     /// the one that they make of a set, so its members are in the order in which Go writes them.
-    private static func patch(_ template: CoreV1.PodTemplateSpec) -> JSONValue {
-        var members = template.underlying.jsonValue.object ?? [:]
+    /// - Parameter hasNullTimestamps: true for the form of Martlet 1.32, which after a downgrade replaces the pods of a
+    ///   revision in any other form. DaemonSets cannot keep it, because the conformance suite compares their bytes.
+    private static func patch(_ template: CoreV1.PodTemplateSpec, hasNullTimestamps: Bool) -> JSONValue {
+        let json = template.underlying.jsonValue
+        var members = (hasNullTimestamps ? Self.addingNullTimestamps(to: json) : json).object ?? [:]
         members["$patch"] = "replace"
         let patch: JSONValue = ["spec": ["template": .object(members)]]
         return patch.sorted
+    }
+
+    /// Adds `creationTimestamp: null` to the metadata of a pod template and of the claim templates in it.
+    private static func addingNullTimestamps(to value: JSONValue) -> JSONValue {
+        if let elements = value.array { return .array(elements.map(Self.addingNullTimestamps)) }
+        guard let object = value.object else { return value }
+        var members = JSONObject(object.map { ($0.key, Self.addingNullTimestamps(to: $0.value)) })
+        if var metadata = members["metadata"]?.object, !metadata.keys.contains("creationTimestamp") {
+            metadata["creationTimestamp"] = JSONValue.null
+            members["metadata"] = .object(metadata)
+        }
+        return .object(members)
     }
 }

@@ -70,11 +70,11 @@ struct StatefulPods {
         return writes.isEmpty ? self.update() : writes
     }
 
-    /// True if a surplus pod may go. An ordered set removes an unavailable pod only if it is the first that is not
-    /// ready: several such pods may be a quorum that has yet to recover.
+    /// True if a surplus pod may go. An ordered set removes an unavailable pod only if it is the first such pod:
+    /// several of them may be a quorum that has yet to recover.
     private func mayRemove(_ pod: CoreV1.Pod, ordinal: Int) -> Bool {
         guard self.isOrdered, !self.isAvailable(pod) else { return true }
-        return self.pods.filter { !$0.value.isReady || $0.value.metadata.isDeleting }.keys.min() == ordinal
+        return self.pods.filter { !self.isAvailable($0.value) }.keys.min() == ordinal
     }
 
     /// Replaces the outdated pod with the highest ordinal. The next one follows once the replacement exists.
@@ -182,13 +182,13 @@ struct StatefulPods {
             object: self.set,
             type: .normal,
             reason: "SuccessfulCreate",
-            message: "create Pod \(identity.podName) in StatefulSet \(self.set.metadata.name) successful"
+            message: "Create Pod \(identity.podName) in StatefulSet \(self.set.metadata.name) successful"
         )
         let failure = EventNote(
             object: self.set,
             type: .warning,
             reason: "FailedCreate",
-            message: "create Pod \(identity.podName) in StatefulSet \(self.set.metadata.name) failed error: ",
+            message: "Create Pod \(identity.podName) in StatefulSet \(self.set.metadata.name) failed error: ",
             suffix: .error
         )
         let pod = identity.pod(template: template, revision: revision)
@@ -200,7 +200,7 @@ struct StatefulPods {
         let identity = StatefulIdentity(self.set, number: number)
         let pod = "Pod \(identity.podName) in StatefulSet \(self.set.metadata.name)"
         return identity.claims.filter { claim(ObjectKey($0.metadata)) == nil }.map { missing in
-            let action = "create Claim \(missing.metadata.name)"
+            let action = "Create Claim \(missing.metadata.name)"
             let event = EventNote(
                 object: self.set,
                 type: .normal,
@@ -219,7 +219,7 @@ struct StatefulPods {
     }
 
     private func delete(_ pod: CoreV1.Pod) -> Write {
-        let message = "delete Pod \(pod.metadata.name) in StatefulSet \(self.set.metadata.name) successful"
+        let message = "Delete Pod \(pod.metadata.name) in StatefulSet \(self.set.metadata.name) successful"
         return .delete(
             pod,
             onSuccess: EventNote(object: self.set, type: .normal, reason: "SuccessfulDelete", message: message)
