@@ -186,7 +186,8 @@ struct ControlPlaneTests {
                 let second = try await plane.client.get(CoreV1.Pod.self, namespace: "default", name: "second")
                 let condition = second.status.conditions.first { $0.type == "PodScheduled" }
                 return condition?.status == "False" && condition?.reason == "Unschedulable"
-                    && condition?.message.hasPrefix("0/1 nodes are available: 1 Insufficient cpu. preemption: ") == true
+                    && condition?.message.hasPrefix("0/1 nodes are available: 1 Insufficient cpu. ") == true
+                    && condition?.observedGeneration == 1
             }
             try await plane.client.delete(CoreV1.Pod.self, namespace: "default", name: "first")
             try await eventually("the second must run") {

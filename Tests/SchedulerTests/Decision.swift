@@ -12,6 +12,7 @@ enum Decision: Equatable {
         var random = SeededGenerator(seed: 1)
         switch cluster.cycle(for: pod, profile: profile).run(random: &random) {
         case .node(let name): self = .node(name)
+        case .error(let message): self = .unschedulable(message: message, plugins: [])
         case .unschedulable(let diagnosis):
             self = .unschedulable(message: diagnosis.message, plugins: diagnosis.plugins)
         }

@@ -79,8 +79,8 @@ struct DecisionTests {
         let cluster = self.cluster([self.node("n1"), cordoned, tainted], [full])
         #expect(
             self.message(self.pod(cpu: "1"), cluster)
-                == "0/3 nodes are available: 1 Insufficient cpu, 1 node(s) had untolerated taint {dedicated: gpu}, "
-                + "1 node(s) were unschedulable. preemption: 0/3 nodes are available: "
+                == "0/3 nodes are available: 1 Insufficient cpu, 1 node(s) had untolerated taint(s), "
+                + "1 node(s) were unschedulable. no new claims to deallocate, preemption: 0/3 nodes are available: "
                 + "1 No preemption victims found for incoming pod, 2 Preemption is not helpful for scheduling."
         )
     }
@@ -234,18 +234,17 @@ struct DecisionTests {
                 }
             ]
         }
-        let preemption = "preemption: 0/1 nodes are available: 1 Preemption is not helpful for scheduling."
         let cluster = self.cluster([self.node("n1")])
         #expect(
             self.message(pod, cluster)
-                == "0/1 nodes are available: persistentvolumeclaim \"data\" not found. \(preemption)"
+                == "0/1 nodes are available: persistentvolumeclaim \"data\" not found. not found"
         )
         let key = ObjectKey(namespace: "default", name: "data")
         var claim = CoreV1.PersistentVolumeClaim { $0.status.phase = "Pending" }
         cluster.volumes.set(claim, key)
         #expect(
             self.message(pod, cluster)
-                == "0/1 nodes are available: pod has unbound immediate PersistentVolumeClaims. \(preemption)"
+                == "0/1 nodes are available: pod has unbound immediate PersistentVolumeClaims. not found"
         )
         claim.status.phase = "Bound"
         claim.spec.volumeName = "pv"

@@ -10,26 +10,25 @@ import Wire
 
 /// The allocation of devices to ResourceClaims, on the nodes n1 and n2 (in rack 2).
 final class DynamicResourcesTests {
-    private typealias Claim = ResourceV1beta1.ResourceClaim
+    private typealias Claim = ResourceV1.ResourceClaim
 
     private var machine: SchedulerMachine
     private var now = Instant(nanosecondsSinceEpoch: 0)
     private var version = 0
 
     init() throws {
-        var settings = SchedulerSettings()
-        settings.allocatesDevices = true
-        self.machine = SchedulerMachine(settings, seed: 1)
+        self.machine = SchedulerMachine(SchedulerSettings(), seed: 1)
         for number in 1...2 {
             let node: CoreV1.Node = try Self.parse(
                 "{metadata: {name: n\(number), labels: {rack: '\(number)'}}, status: {allocatable: {pods: '9'}}}"
             )
             self.machine.nodeChanged(from: nil, to: node, now: self.now)
         }
-        let gpu: ResourceV1beta1.DeviceClassSpec = try Self.parse(
+        var gpu: ResourceV1.DeviceClassSpec = try Self.parse(
             "{selectors: [{cel: {expression: device.driver == 'd.io'}}], config: [{opaque: {driver: d.io}}]}"
         )
-        self.machine.devicesChanged { $0.devices.classes["gpu"] = gpu }
+        gpu.extendedResourceName = "d.io/gpu"
+        self.machine.deviceClassChanged("gpu", to: .init { ($0.metadata.name, $0.spec) = ("gpu", gpu) })
     }
 
     private static func parse<Object: TypedMessage>(_ yaml: String) throws -> Object {
@@ -44,11 +43,12 @@ final class DynamicResourcesTests {
         as name: String = "s",
         at place: String = "nodeName: n2",
         pool: String = "{name: p, resourceSliceCount: 1}",
-        driver: String = "d.io"
+        driver: String = "d.io",
+        each fields: String = ""
     ) throws {
-        let devices = numa.enumerated().map { "{name: d\($0), basic: {attributes: {numa: {int: \($1)}}}}" }
+        let devices = numa.enumerated().map { "{name: d\($0), attributes: {numa: {int: \($1)}}, \(fields)}" }
         let spec = "{driver: \(driver), pool: \(pool), \(place), devices: [\(devices.joined(separator: ", "))]}"
-        let slice: ResourceV1beta1.ResourceSlice = try Self.parse("{metadata: {name: \(name)}, spec: \(spec)}")
+        let slice: ResourceV1.ResourceSlice = try Self.parse("{metadata: {name: \(name)}, spec: \(spec)}")
         self.machine.devicesChanged { $0.devices.inventory.replace(nil, by: slice) }
     }
 
@@ -56,14 +56,15 @@ final class DynamicResourcesTests {
         var claim = claim
         self.version += 1
         claim.metadata.resourceVersion = "\(self.version)"
-        self.machine.claimChanged(ObjectKey(claim.metadata), to: claim)
+        self.machine.claimChanged(ObjectKey(claim.metadata), to: claim, now: self.now)
     }
 
     /// Makes a claim, and a pod of the same name that uses it.
     /// - Parameter requests: the fields of r0, r1, … beside name and class.
     @discardableResult
     private func ask(_ name: String, _ requests: [String] = [""], more: String = "") throws -> Claim {
-        let list = requests.enumerated().map { "{name: r\($0), deviceClassName: gpu, \($1)}" }.joined(separator: ", ")
+        let list = requests.enumerated().map { "{name: r\($0), exactly: {deviceClassName: gpu, \($1)}}" }
+            .joined(separator: ", ")
         let claim: Claim = try Self.parse(
             "{metadata: {namespace: ns, name: \(name), uid: u}, spec: {devices: {requests: [\(list)], \(more)}}}"
         )
@@ -73,9 +74,12 @@ final class DynamicResourcesTests {
     }
 
     private func addPod(_ name: String, claim: String, more: String = "") throws {
-        let spec = "{containers: [{name: c}], resourceClaims: [{name: c, \(claim)}], \(more)}"
+        try self.addPod(name, spec: "{containers: [{name: c}], resourceClaims: [{name: c, \(claim)}], \(more)}")
+    }
+
+    private func addPod(_ name: String, spec: String, isGone: Bool = false) throws {
         let pod: CoreV1.Pod = try Self.parse("{metadata: {namespace: ns, name: \(name), uid: \(name)}, spec: \(spec)}")
-        self.machine.podChanged(from: nil, to: ScheduledPod(pod), isGone: false, now: self.now)
+        self.machine.podChanged(from: nil, to: ScheduledPod(pod), isGone: isGone, now: self.now)
     }
 
     /// The next step, once back-offs are over.
@@ -95,7 +99,7 @@ final class DynamicResourcesTests {
                 with: ""
             )
         case .bind(let pod, let node): return "bind \(pod.key.name) to \(node)"
-        case .deallocate(let claim): return "deallocate \(claim.metadata.name): \(claim.status.allocation == nil)"
+        case .releaseClaim(let release): return "\(release.action) \(release.claim.metadata.name)"
         default: return "nothing"
         }
     }
@@ -110,8 +114,9 @@ final class DynamicResourcesTests {
         let written = (error == nil ? reservations : []).map { reservation in
             var claim = reservation.claim
             claim.metadata.resourceVersion = "\(self.version)"
+            if reservation.mappings != nil { claim.metadata.name = "made" }
             claim.status.allocation = reservation.allocation
-            claim.status.reservedFor.append(ResourceClaims.consumer(pod.pod))
+            if !claim.isReserved(for: pod.pod) { claim.status.reservedFor.append(ResourceClaims.consumer(pod.pod)) }
             return claim
         }
         self.machine.didReserveClaims(reservations, for: pod, on: node, written: written, error: error, now: self.now)
@@ -119,6 +124,7 @@ final class DynamicResourcesTests {
     }
 
     private static let shortage = "2 cannot allocate all claims. still not schedulable"
+    private static let error = "running \"DynamicResources\" filter plugin: "
 
     @Test func aDeviceIsGivenOnceUntilItIsFreeAgain() throws {
         try self.publish([0, 0], as: "other", at: "nodeName: n1", driver: "e.io")
@@ -135,9 +141,9 @@ final class DynamicResourcesTests {
         #expect(claim.status.allocation?.nodeSelector?.nodeSelectorTerms.first?.matchFields.first?.values == ["n2"])
 
         stale.metadata.resourceVersion = "1"
-        self.machine.claimChanged(ObjectKey(stale.metadata), to: stale)
+        self.machine.claimChanged(ObjectKey(stale.metadata), to: stale, now: self.now)
         #expect(self.next() == "nothing", "the watch is behind the write")
-        claim.status = ResourceV1beta1.ResourceClaimStatus()
+        claim.status = ResourceV1.ResourceClaimStatus()
         self.set(claim)
         #expect(self.next() == "n2: r0=p/d0")
     }
@@ -172,7 +178,7 @@ final class DynamicResourcesTests {
         #expect(self.next().hasSuffix("1 resourceclaim not available on the node. still not schedulable"))
         claim.status.reservedFor = []
         self.set(claim)
-        #expect(self.next() == "deallocate a: true")
+        #expect(self.next() == "deallocate a")
         #expect(self.next().hasSuffix("deallocation of ResourceClaim completed"))
     }
 
@@ -191,10 +197,12 @@ final class DynamicResourcesTests {
         (["count: 3"], "constraints: [{matchAttribute: d.io/numa}]", Self.shortage),
         ([""], "constraints: [{matchAttribute: e.io/numa}]", Self.shortage),
         (["count: 5"], "", Self.shortage),
-        (["count: 33"], "", "2 claim ns/a: number of requested devices 33 exceeds the claim limit of 32."),
+        (["count: 33"], "", "\(Self.error)claim ns/a: number of requested devices 33 exceeds the claim limit of 32"),
+        (["", "count: 2"], "constraints: [{distinctAttribute: d.io/numa}]", "n2: r0=p/d0 r1=p/d1 r1=p/d2"),
+        (["count: 4"], "constraints: [{distinctAttribute: d.io/numa}]", Self.shortage),
         (
             [Self.numa("other")], "",
-            "1 cannot allocate all claims, 1 claim ns/a: selector #0: CEL runtime error: no such key"
+            "\(Self.error)claim ns/a: selector #0: CEL runtime error: no such key"
         ),
     ])
     func requestsAreMetTogether(requests: [String], more: String, expected: String) throws {
@@ -212,13 +220,108 @@ final class DynamicResourcesTests {
         try self.ask("b", ["allocationMode: All"])
         #expect(self.next().contains("asks for all devices, but resource pool d.io/p is currently being updated"))
         try self.publish([0], as: "twin", pool: "{name: p, generation: 1, resourceSliceCount: 2}")
-        #expect(self.next().contains("pool p is invalid: duplicate device name d0"))
+        #expect(self.next().contains("1 invalid resource pools were encountered"))
     }
 
     @Test func aHopelessSearchEnds() throws {
         try self.publish(Array(repeating: 0, count: 31) + Array(repeating: 1, count: 31))
         try self.ask("a", ["count: 32"], more: "constraints: [{matchAttribute: d.io/numa}]")
-        #expect(self.next().contains("gave up after too many combinations of devices"))
+        #expect(self.next() == Self.shortage)
+        try self.ask("b", ["count: 16", "count: 16"], more: "constraints: [{matchAttribute: d.io/numa}]")
+        #expect(self.next() == Self.error + "node n2: timed out trying to allocate devices")
+    }
+
+    @Test func aTaintRuleKeepsRequestsWithoutItsTolerationAway() throws {
+        try self.publish([0, 0, 0])
+        let rule: ResourceV1beta2.DeviceTaintRule = try Self.parse(
+            "{spec: {deviceSelector: {device: d0}, taint: {key: k, effect: NoSchedule}}}"
+        )
+        self.machine.devicesChanged { $0.devices.inventory.taintRules["r"] = rule }
+        try self.ask("a", ["", "tolerations: [{key: k, operator: Exists}]"])
+        #expect(self.next() == "n2: r0=p/d1 r1=p/d0")
+    }
+
+    @Test func sharesAreRoundedUpAndGivenBack() throws {
+        let policy = "{default: '1', validRange: {min: '1', step: '2'}}"
+        try self.publish(
+            [0],
+            each: "allowMultipleAllocations: true, capacity: {m: {value: '8', requestPolicy: \(policy)}}"
+        )
+        try self.ask("a", ["capacity: {requests: {m: '4'}}", ""])
+        var claim = try #require(self.finish(self.step()).first)
+        let results = claim.status.allocation?.devices.results ?? []
+        #expect(results.map { $0.consumedCapacity["m"]?.string } == ["5", "1"])
+        #expect(Set(results.compactMap(\.shareID)).count == 2)
+        try self.ask("b", ["", "", ""])
+        #expect([self.next(), self.next()] == ["bind a to n2", Self.shortage])
+        claim.status = ResourceV1.ResourceClaimStatus()
+        self.set(claim)
+        #expect(self.next() == "n2: r0=p/d0 r1=p/d0 r2=p/d0")
+    }
+
+    /// Makes the pod `a` wait for a device, and returns its claim.
+    private func waitForDevice() throws -> Claim {
+        try self.publish([0], each: "bindingConditions: [Up], bindingFailureConditions: [Down]")
+        try self.ask("a")
+        let claim = try #require(self.finish(self.step()).first)
+        #expect(self.next() == "nothing")
+        return claim
+    }
+
+    private func report(_ type: String, in claim: inout Claim) throws {
+        let condition = "{type: \(type), status: 'True', reason: R, message: m}"
+        claim.status.devices = [try Self.parse("{driver: d.io, pool: p, device: d0, conditions: [\(condition)]}")]
+        self.set(claim)
+    }
+
+    @Test func aPodIsBoundOnceItsDevicesAreReady() throws {
+        var claim = try self.waitForDevice()
+        try self.report("Other", in: &claim)
+        #expect(self.next() == "nothing")
+        try self.report("Up", in: &claim)
+        #expect(self.next() == "bind a to n2")
+    }
+
+    @Test func aDeviceThatIsNotReadyInTimeIsDeallocated() throws {
+        _ = try self.waitForDevice()
+        self.now = self.now + .seconds(600)
+        #expect(self.next() == "running PreBind plugin \"DynamicResources\": device binding timeout: claim=a")
+        #expect(self.next() == "deallocate a")
+    }
+
+    @Test func theLastPodOfAFailedDeviceDeallocatesIt() throws {
+        _ = try self.waitForDevice()
+        try self.addPod("b", claim: "resourceClaimName: a")
+        var claim = try #require(self.finish(self.step()).first)
+        try self.report("Down", in: &claim)
+        for _ in 1...2 { #expect(self.next().hasSuffix(#"device binding failed: claim=a, reason=R, message="m""#)) }
+        #expect(self.next() == #"unreserve(podUID: "a") a"#)
+        claim.status.reservedFor.removeFirst()
+        self.set(claim)
+        #expect([self.next(), self.next()].last == "deallocate a")
+    }
+
+    private static let extended = "{containers: [{name: c, resources: {requests: {d.io/gpu: '1'}}}]}"
+
+    @Test func aClaimForExtendedResourcesHoldsItsDevicesBeforeTheWatchTellsOfIt() throws {
+        try self.publish([0])
+        try self.addPod("a", spec: Self.extended)
+        self.finish(self.step())
+        try self.addPod("b", spec: Self.extended)
+        #expect([self.next(), self.next()] == ["bind a to n2", Self.shortage])
+        try self.addPod("a", spec: Self.extended, isGone: true)
+        #expect(self.next() == "n2: container-0-request-0=p/d0")
+    }
+
+    @Test func theClaimOfAFailedAttemptIsDeletedBeforeTheNext() throws {
+        try self.publish([0])
+        try self.addPod("a", spec: Self.extended)
+        let claim = try #require(self.finish(self.step()).first)
+        if case .bind(let pod, _) = self.step() { self.machine.bindingFailed(of: pod, message: "no", now: self.now) }
+        #expect([self.next(), self.next()] == ["no", "delete made"])
+        #expect(self.next() == "2 cannot schedule extended resource claim. deletion of ResourceClaim completed")
+        self.machine.claimChanged(ObjectKey(claim.metadata), to: nil, now: self.now)
+        #expect(self.next() == "n2: container-0-request-0=p/d0")
     }
 
     @Test func aPodWaitsForItsClaim() throws {
@@ -230,5 +333,5 @@ final class DynamicResourcesTests {
         #expect(self.next().hasPrefix("request r: device class tpu does not exist."))
     }
 
-    private static let unknown = "{name: r, deviceClassName: tpu}"
+    private static let unknown = "{name: r, exactly: {deviceClassName: tpu}}"
 }

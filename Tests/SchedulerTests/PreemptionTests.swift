@@ -73,7 +73,7 @@ struct PreemptionTests {
         #expect(self.victims(self.pod("new", priority: 100, cpu: "3"), cluster) == ["n1/old", "n1/young"])
         #expect(self.victims(self.pod("new", priority: 10, cpu: "4"), cluster).isEmpty)
         let message = self.message(self.pod("new", priority: 100), cluster)
-        #expect(message == "0/1 nodes are available: 1 Insufficient cpu.")
+        #expect(message == "0/1 nodes are available: 1 Insufficient cpu. no new claims to deallocate")
     }
 
     @Test func podsThatABudgetKeepsStayIfOthersCanGo() {
@@ -117,7 +117,7 @@ struct PreemptionTests {
     @Test func whoMayNotPreemptIsTold() {
         let cluster = self.cluster(["n1": [self.pod("a", cpu: "4")]])
         let polite = self.pod("new", priority: 100) { $0.spec.preemptionPolicy = "Never" }
-        let head = "0/1 nodes are available: 1 Insufficient cpu. preemption: "
+        let head = "0/1 nodes are available: 1 Insufficient cpu. no new claims to deallocate, preemption: "
         #expect(self.message(polite, cluster) == head + "not eligible due to preemptionPolicy=Never.")
         let none = "0/1 nodes are available: 1 No preemption victims found for incoming pod."
         #expect(self.message(self.pod("new"), cluster) == head + none)

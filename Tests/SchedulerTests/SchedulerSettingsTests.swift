@@ -21,6 +21,10 @@ struct SchedulerSettingsTests {
             "profiles: [{pluginConfig: [{name: NodeResourcesFit, args: {scoringStrategy: {type: Most}}}]}]",
             #"profiles[0].pluginConfig[0].args.scoringStrategy.type: Invalid value: "Most""#
         ),
+        (
+            "profiles: [{pluginConfig: [{name: DynamicResources, args: {bindingTimeout: 1ms}}]}]",
+            #"profiles[0].pluginConfig[0].args.bindingTimeout: Invalid value: "1ms": must be at least 1 second"#
+        ),
         ("extenders: [{urlPrefix: 'ftp://a'}]", #"extenders[0].urlPrefix: Invalid value: "ftp://a""#),
         ("extenders: [{urlPrefix: 'http://a', prioritizeVerb: p}]", "extenders[0].weight: Required value"),
         (

@@ -71,12 +71,16 @@ private struct SchedulerDriver: ~Copyable {
             case .idle: return lines.isEmpty ? ["idle"] : lines
             case .wait(let until): return lines + ["next attempt in \(DurationText.rounded(until - self.now))"]
             case .report(let pod, let message, let withdrawsNomination):
-                let text = "\(pod.key.name): \(message)".replacing(" preemption: ", with: "\n  preemption: ")
+                let text = "\(pod.key.name): \(message)"
+                    .replacing(" no new claims to deallocate, preemption: ", with: "\n  preemption: ")
                 lines += text.split(separator: "\n").map(String.init)
                 if withdrawsNomination { self.update(pod.pod) { $0.status.nominatedNodeName = "" } }
-            case .reportError(let pod, let message): lines.append("\(pod.key.name): error: \(message)")
-            case .reserveClaims, .deallocate: lines.append("a step that no transcript has the feature gate for")
-            case .bind(let pod, _), .bindVolumes(let pod, _), .consultExtenders(let pod, _), .vetPreemption(let pod, _),
+            case .reportError(let pod, let message):
+                lines.append("\(pod.key.name): error: \(message)")
+                self.update(pod.pod) { $0.status.nominatedNodeName = "" }
+            case .reserveClaims, .releaseClaim: lines.append("a step for a ResourceClaim")
+            case .bind(let pod, _), .bindVolumes(let pod, _, _), .consultExtenders(let pod, _),
+                .vetPreemption(let pod, _),
                 .preempt(let pod, _, _, _):
                 lines += Self.lines(of: step, for: pod.key.name)
                 self.writes[pod.key.name, default: []].append(step)
@@ -87,7 +91,7 @@ private struct SchedulerDriver: ~Copyable {
     private static func lines(of step: SchedulerMachine.Step, for pod: String) -> [String] {
         switch step {
         case .bind(_, let node): return ["bind \(pod) to \(node)"]
-        case .bindVolumes(_, let writes):
+        case .bindVolumes(_, _, let writes):
             return writes.map { write in
                 switch write {
                 case .claim(let claim):
@@ -101,7 +105,7 @@ private struct SchedulerDriver: ~Copyable {
             return ["ask extenders about \(pod) on \(nodes.map(\.metadata.name).sorted().joined(separator: ", "))"]
         case .preempt(_, let candidate, let outdone, _):
             let victims = candidate.victims.map(\.key.name).joined(separator: ", ")
-            return ["preempt \(victims) on \(candidate.node) for \(pod)"]
+            return ["preempt \(victims.nonEmpty ?? "nobody") on \(candidate.node) for \(pod)"]
                 + outdone.map { "  \($0.metadata.name) loses its nomination" }
         default: return ["ask extenders about preemption for \(pod)"]
         }
@@ -113,10 +117,10 @@ private struct SchedulerDriver: ~Copyable {
         case (.bind(let pod, let node), true): self.update(pod.pod) { $0.spec.nodeName = node }
         case (.bind(let pod, _), false):
             self.machine.bindingFailed(of: pod, message: self.pods[name] == nil ? nil : "refused", now: self.now)
-        case (.bindVolumes(_, let writes), true):
+        case (.bindVolumes(_, _, let writes), true):
             for case .claim(let claim) in writes { self.set(claim) }
             for case .volume(let volume) in writes { self.set(volume) }
-        case (.bindVolumes(let pod, let writes), false):
+        case (.bindVolumes(let pod, _, let writes), false):
             self.machine.volumeWritesFailed(writes, for: pod, error: "refused", now: self.now)
         case (.consultExtenders(_, let asked), true):
             let rejections = asked.map { ($0.metadata.name, Rejection("not here", isFinal: false)) }

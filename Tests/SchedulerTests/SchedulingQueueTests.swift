@@ -47,6 +47,15 @@ struct SchedulingQueueTests {
         queue.wake(.podPlaced(self.pod("b")))
         #expect(queue.next(now: self.start) == .wait(until: self.start + .seconds(300)))
         queue.wake(.podGone(self.pod("b")))
+        queue.set(self.pod("fresh", priority: -1), now: self.start)
+        #expect(queue.next(now: self.start) == .pod(self.key("fresh")))
+        #expect(queue.next(now: self.start) == .pod(self.key("a")), "an idle scheduler skips the back-off")
+        queue.unschedulable(self.key("a"), plugins: [.nodeResourcesFit], now: self.start)
+        #expect(queue.rejectedCounts == ["NodeResourcesFit": ["default-scheduler": 1]])
+        queue.wake(.podGone(self.pod("b")))
+        #expect(queue.next(now: self.start) == .wait(until: self.start + .seconds(2)), "but not twice in a row")
+        #expect(queue.next(now: self.start + .seconds(2)) == .pod(self.key("a")))
+        queue.failed(self.key("a"), now: self.start)
         #expect(queue.next(now: self.start) == .wait(until: self.start + .seconds(1)))
         #expect(queue.next(now: self.start + .seconds(1)) == .pod(self.key("a")))
     }
@@ -78,7 +87,7 @@ struct SchedulingQueueTests {
         _ = queue.next(now: self.start)
         queue.unschedulable(self.key("a"), plugins: [.nodeResourcesFit], now: self.start)
         queue.set(self.pod("a"), now: self.start)
-        #expect(queue.next(now: self.start) == .wait(until: self.start + .seconds(1)))
+        #expect(queue.next(now: self.start) == .pod(self.key("a")))
     }
 
     @Test func aStatusChangeAloneIsIgnored() {
@@ -89,6 +98,6 @@ struct SchedulingQueueTests {
         queue.set(self.pod("a") { $0.status.phase = "Pending" }, now: self.start)
         #expect(queue.next(now: self.start) == .wait(until: self.start + .seconds(300)))
         queue.set(self.pod("a") { $0.metadata.labels = ["new": "label"] }, now: self.start)
-        #expect(queue.next(now: self.start) == .wait(until: self.start + .seconds(1)))
+        #expect(queue.next(now: self.start) == .pod(self.key("a")))
     }
 }

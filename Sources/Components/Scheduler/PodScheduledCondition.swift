@@ -9,11 +9,13 @@ enum PodScheduledCondition {
         var updated = pod
         let place = pod.status.conditions.firstIndex { $0.type == .podScheduled }
         var condition = place.map { pod.status.conditions[$0] } ?? CoreV1.PodCondition { $0.type = .podScheduled }
-        if condition.status == .false, condition.reason == reason, condition.message == message { return nil }
+        let former = condition
         if condition.status != .false { condition.lastTransitionTime = MetaV1.Time(now) }
         condition.status = .false
         condition.reason = reason
         condition.message = message
+        condition.observedGeneration = pod.metadata.generation
+        guard condition != former else { return nil }
         if let place {
             updated.status.conditions[place] = condition
         } else {

@@ -68,7 +68,7 @@ package final class Scheduler: Sendable {
         self.observePodsAndNodes()
         self.observeStorage()
         self.observeSelectors()
-        if configuration.settings.allocatesDevices { self.observeDevices() }
+        self.observeDevices()
     }
 
     /// Runs until cancelled.
@@ -88,11 +88,7 @@ package final class Scheduler: Sendable {
 
     private func runLoops() async throws {
         let (registry, name) = (self.configuration.client.metrics, "scheduler_pending_pods")
-        registry.collect(name) { writer in
-            let counts = self.machine.withLock { $0.queue.pendingCounts }
-            let values = counts.map { (MetricsWriter.label("queue", $0.queue), $0.count) }
-            writer.add(name, .gauge, "Pods that wait for a node, by queue.", values)
-        }
+        registry.collect(name) { self.writeGauges(to: &$0) }
         defer { registry.collect(name, nil) }
         try await withThrowingTaskGroup(of: Void.self) { group in
             group.addPart("informers") { try await self.informers.run() }
@@ -103,6 +99,20 @@ package final class Scheduler: Sendable {
             }
             try await group.next()
         }
+    }
+
+    private func writeGauges(to writer: inout MetricsWriter) {
+        let (pending, rejected, sizes) = self.machine.withLock {
+            ($0.queue.pendingCounts, $0.queue.rejectedCounts, $0.cacheSizes)
+        }
+        let queues = pending.map { (MetricsWriter.label("queue", $0.queue), $0.count) }
+        writer.add("scheduler_pending_pods", .gauge, "Pods that wait for a node, by queue.", queues)
+        let plugins = rejected.flatMap { plugin, profiles in
+            profiles.map { (MetricsWriter.labels(["plugin": plugin, "profile": $0.key]), $0.value) }
+        }
+        writer.add("scheduler_unschedulable_pods", .gauge, "Pods that each plugin has rejected.", plugins.sorted(by: <))
+        let types = sizes.map { (MetricsWriter.label("type", $0.type), $0.count) }
+        writer.add("scheduler_cache_size", .gauge, "Nodes, and pods on nodes, that the scheduler knows.", types)
     }
 
     // MARK: Watching
@@ -154,13 +164,15 @@ package final class Scheduler: Sendable {
     }
 
     private func observeDevices() {
-        self.observe(ResourceV1beta1.ResourceClaim.resource) { $0.claimChanged($1.key, to: $1.new) }
-        self.observe(ResourceV1beta1.ResourceSlice.resource) {
-            (machine, change: Change<ResourceV1beta1.ResourceSlice>) in
+        self.observe(ResourceV1.ResourceClaim.resource) { $0.claimChanged($1.key, to: $1.new, now: $1.now) }
+        self.observe(ResourceV1.DeviceClass.resource) { $0.deviceClassChanged($1.key.name, to: $1.new) }
+        self.observe(ResourceV1.ResourceSlice.resource) { (machine, change: Change<ResourceV1.ResourceSlice>) in
             machine.devicesChanged { $0.devices.inventory.replace(change.old, by: change.new) }
         }
-        self.observe(ResourceV1beta1.DeviceClass.resource) { (machine, change: Change<ResourceV1beta1.DeviceClass>) in
-            machine.devicesChanged { $0.devices.classes[change.key.name] = change.new?.spec }
+        guard self.configuration.settings.features.has(.draDeviceTaintRules) else { return }
+        typealias Rule = ResourceV1beta2.DeviceTaintRule
+        self.observe(Rule.resource) { (machine, change: Change<Rule>) in
+            machine.devicesChanged { $0.devices.inventory.taintRules[change.key.name] = change.new }
         }
     }
 
@@ -265,9 +277,13 @@ package final class Scheduler: Sendable {
     private func carryOut(_ step: SchedulerMachine.Step, _ extenders: Extenders) async {
         switch step {
         case .bind(let pod, let node): await self.bind(pod, to: node, extenders)
-        case .bindVolumes(let pod, let writes): await self.write(writes, for: pod)
-        case .reserveClaims(let pod, let node, let reservations): await self.write(reservations, for: pod, on: node)
-        case .deallocate(let claim): await self.deallocate(claim)
+        case .bindVolumes(let pod, let node, let writes):
+            await self.nominate(pod, to: node)
+            await self.write(writes, for: pod)
+        case .reserveClaims(let pod, let node, let reservations):
+            await self.nominate(pod, to: node)
+            await self.write(reservations, for: pod, on: node)
+        case .releaseClaim(let release): await self.write(release)
         case .consultExtenders(let pod, let nodes):
             let answer: Result<ExtenderVerdict, ExtenderError>
             do { answer = .success(try await extenders.judge(nodes, for: pod)) } catch { answer = .failure(error) }
@@ -287,7 +303,7 @@ package final class Scheduler: Sendable {
             await self.report(pod, message: message, nominatedNode: withdrawsNomination ? "" : nil)
         case .reportError(let pod, let message):
             self.count(self.attempt(of: pod), of: pod, as: .error)
-            await self.report(pod, reason: "SchedulerError", message: message)
+            await self.report(pod, reason: "SchedulerError", message: message, nominatedNode: "")
         case .wait, .idle: return
         }
     }
@@ -353,11 +369,24 @@ package final class Scheduler: Sendable {
     }
 
     private func write(_ reservations: [ClaimReservation], for pod: ScheduledPod, on node: String) async {
-        var written: [ResourceV1beta1.ResourceClaim] = []
+        var written: [ResourceV1.ResourceClaim] = []
         var failure: String?
         do {
-            for reservation in reservations {
+            var extended: CoreV1.PodExtendedResourceClaimStatus?
+            for var reservation in reservations {
+                if let mappings = reservation.mappings {
+                    reservation.claim = try await self.create(reservation.claim)
+                    extended = .init { ($0.resourceClaimName, $0.requestMappings) = (reservation.key.name, mappings) }
+                }
+                if reservation.isNew {
+                    reservation.allocation.allocationTimestamp = MetaV1.Time(self.configuration.clock.now())
+                }
                 written.append(try await reservation.write(for: pod.pod, with: self.configuration.client))
+            }
+            try await self.updateStatus(of: pod) { $0.status.extendedResourceClaimStatus = extended }
+            if written.contains(where: { BindingConditions(of: $0) == .pending }) {
+                let message = "waiting for binding conditions for device on node \(node)"
+                self.recorder(for: pod)?.record(pod.pod, .normal, reason: "BindingConditionsPending", message: message)
             }
         } catch {
             failure = "\(error)"
@@ -367,14 +396,40 @@ package final class Scheduler: Sendable {
         }
     }
 
-    private func deallocate(_ claim: ResourceV1beta1.ResourceClaim) async {
-        let name = "\(claim.metadata.namespace)/\(claim.metadata.name)"
+    /// Creates a claim for extended resources, under a name that the API server generates.
+    private func create(_ planned: ResourceV1.ResourceClaim) async throws -> ResourceV1.ResourceClaim {
+        var (claim, status) = (planned, "failure")
+        defer { self.metrics.claimCreations.add(to: [status]) }
+        claim.metadata.name = ""
+        claim = try await self.configuration.client.create(claim)
+        status = "success"
+        return claim
+    }
+
+    private func write(_ release: ClaimRelease) async {
+        let name = "\(ObjectKey(release.claim.metadata))"
         do {
-            try await self.configuration.client.updateStatus(claim)
-            self.configuration.logger.succeeded(to: "deallocate ResourceClaim", name)
+            try await release.write(with: self.configuration.client)
+            self.configuration.logger.succeeded(to: "release ResourceClaim", name)
+        } catch let error as StatusError where error.isConflict || error.isNotFound {
+            // The change to the claim starts the pod's next attempt.
+            self.configuration.logger.ceased(to: "release ResourceClaim", name)
         } catch {
-            // The pod's next attempt sees the claim as it is then.
-            self.configuration.logger.failed(to: "deallocate ResourceClaim", name, cause: error)
+            self.configuration.logger.failed(to: "release ResourceClaim", name, cause: error)
+        }
+    }
+
+    /// Tells autoscalers, and the next scheduler, the node of a pod whose binding may take long (KEP-5278).
+    private func nominate(_ pod: ScheduledPod, to node: String) async {
+        do {
+            try await self.updateStatus(of: pod) { $0.status.nominatedNodeName = node }
+        } catch {
+            // The binding does not depend on it.
+            guard !Task.isCancelled, (error as? StatusError)?.isNotFound != true else { return }
+            self.configuration.logger.warning(
+                "setting nominatedNodeName failed",
+                metadata: [LogKey.pod: "\(pod.key.name)", LogKey.error: "\(error)"]
+            )
         }
     }
 
@@ -429,6 +484,23 @@ package final class Scheduler: Sendable {
         )
     }
 
+    /// Changes the status of a pod, unless it has been bound or replaced meanwhile.
+    private func updateStatus(of pod: ScheduledPod, _ change: (inout CoreV1.Pod) -> Void) async throws {
+        let client = self.configuration.client
+        var current = pod.pod
+        for attemptsLeft in (0..<3).reversed() {
+            guard current.metadata.uid == pod.uid, current.spec.nodeName.isEmpty else { return }
+            var updated = current
+            change(&updated)
+            do {
+                if updated.status != current.status { try await client.updateStatus(updated) }
+                return
+            } catch let error as StatusError where error.isConflict && attemptsLeft > 0 {
+                current = try await client.get(CoreV1.Pod.self, namespace: pod.key.namespace, name: pod.key.name)
+            }
+        }
+    }
+
     /// Tells the pod's owner why it waits: as an event, and in its status when the reason has changed.
     /// - Parameter nominatedNode: the pod's nominated node; empty clears it, and nil leaves it unchanged.
     private func report(
@@ -438,18 +510,11 @@ package final class Scheduler: Sendable {
         nominatedNode: String? = nil
     ) async {
         self.recorder(for: pod)?.record(pod.pod, .warning, reason: "FailedScheduling", message: message)
-        let (client, now) = (self.configuration.client, self.configuration.clock.now())
-        func write(over current: CoreV1.Pod) async throws {
-            guard current.metadata.uid == pod.uid, current.spec.nodeName.isEmpty else { return }
-            var updated = PodScheduledCondition.updated(current, reason: reason, message: message, now: now) ?? current
-            if let nominatedNode { updated.status.nominatedNodeName = nominatedNode }
-            if updated.status != current.status { try await client.updateStatus(updated) }
-        }
+        let now = self.configuration.clock.now()
         do {
-            do {
-                try await write(over: pod.pod)
-            } catch let error as StatusError where error.isConflict {
-                try await write(over: client.get(CoreV1.Pod.self, namespace: pod.key.namespace, name: pod.key.name))
+            try await self.updateStatus(of: pod) { current in
+                current = PodScheduledCondition.updated(current, reason: reason, message: message, now: now) ?? current
+                if let nominatedNode { current.status.nominatedNodeName = nominatedNode }
             }
             self.configuration.logger.succeeded(to: "update PodScheduled condition", "\(pod.key)")
         } catch {

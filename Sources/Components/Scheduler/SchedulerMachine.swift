@@ -6,7 +6,7 @@ internal import Wire
 
 /// The scheduler without its I/O: changes of objects and results of writes go in, the next step comes out.
 ///
-/// A pod goes queued → (with the extenders) → assumed → (waiting for its volumes, then its ResourceClaims) → bound.
+/// A pod goes queued → (with the extenders) → assumed → (waiting for its volumes, then its devices) → bound.
 /// An assumed pod counts on its node, and is forgotten if its binding fails.
 struct SchedulerMachine: ~Copyable {
     /// The result of one poll of the machine.
@@ -14,11 +14,11 @@ struct SchedulerMachine: ~Copyable {
         /// Binds the pod. The result arrives as a change of the pod, or through `bindingFailed`.
         case bind(ScheduledPod, node: String)
         /// Binds the pod's volumes. The result arrives as changes of PVCs and PVs, or through `volumeWritesFailed`.
-        case bindVolumes(ScheduledPod, [ClaimPlan.Write])
+        case bindVolumes(ScheduledPod, node: String, [ClaimPlan.Write])
         /// Reserves the pod's ResourceClaims. The result arrives through `didReserveClaims`.
         case reserveClaims(ScheduledPod, node: String, [ClaimReservation])
-        /// Deallocates a ResourceClaim. The result arrives as a change of the claim.
-        case deallocate(ResourceV1beta1.ResourceClaim)
+        /// Releases a ResourceClaim. The result arrives as a change of the claim.
+        case releaseClaim(ClaimRelease)
         /// Calls the extenders about the nodes. The result arrives through `extendersAnswered`.
         case consultExtenders(ScheduledPod, nodes: [CoreV1.Node])
         /// Has the extenders review a preemption. The result arrives through `extendersVetted`.
@@ -27,6 +27,7 @@ struct SchedulerMachine: ~Copyable {
         case preempt(ScheduledPod, PreemptionCandidate, outdone: [CoreV1.Pod], SchedulingCycle.Diagnosis)
         /// Reports that the pod is unschedulable. With `withdrawsNomination`, its nominated node is cleared.
         case report(ScheduledPod, message: String, withdrawsNomination: Bool)
+        /// Reports an error of the attempt, and clears the nominated node.
         case reportError(ScheduledPod, message: String)
         case wait(until: Instant)
         case idle
@@ -48,8 +49,10 @@ struct SchedulerMachine: ~Copyable {
         self.settings = settings
         self.queue = SchedulingQueue(backoff: settings.backoff)
         self.random = SeededGenerator(seed: seed)
-        self.cluster.devices.isEnabled = settings.allocatesDevices
+        self.cluster.devices.classes.backExtendedResources = settings.features.has(.draExtendedResource)
     }
+
+    var cacheSizes: [(type: String, count: Int)] { self.cluster.sizes }
 
     // MARK: Changes
 
@@ -70,7 +73,7 @@ struct SchedulerMachine: ~Copyable {
             self.nominate(pod, to: status.nominatedNodeName)
         }
         // PreEnqueue: claims that are being made from templates are no reason for a failed attempt.
-        if pod.hasResourceClaims, self.settings.allocatesDevices,
+        if pod.hasResourceClaims,
             pod.pod.spec.resourceClaims.contains(where: { ResourceClaims.reference($0, of: pod.pod) == .pending })
         {
             return
@@ -96,6 +99,7 @@ struct SchedulerMachine: ~Copyable {
         self.queue.remove(key)
         self.preBindings.remove(key)
         self.unreserveClaims(of: key)
+        if self.cluster.devices.forgetUnwatchedClaims(of: key) { self.wake(.devices) }
         if let former = self.cluster.removePod(key) { self.wake(.podGone(former)) }
     }
 
@@ -112,6 +116,7 @@ struct SchedulerMachine: ~Copyable {
             old.map { old in
                 old.spec == new.spec && old.metadata.labels == new.metadata.labels
                     && old.status.allocatable == new.status.allocatable
+                    && old.status.declaredFeatures == new.status.declaredFeatures
             } ?? false
         if !isSame, let node = self.cluster.node(new.metadata.name) { self.wake(.node(node)) }
     }
@@ -155,7 +160,10 @@ struct SchedulerMachine: ~Copyable {
     /// Returns the next step, scheduling the pods that are due until there is one.
     mutating func step(now: Instant) -> Step {
         while let entry = self.preBindings.first, entry.deadline <= now {
-            self.failPreBinding(entry, reason: "context deadline exceeded", now: now)
+            let late = entry.resourceClaims.filter { self.bindingConditions(of: $0, for: entry.pod) == .pending }
+            self.cluster.devices.overdue.formUnion(late)
+            let reason = late.first.map { "device binding timeout: claim=\($0.name)" }
+            self.failPreBinding(entry, reason: reason ?? "context deadline exceeded", now: now)
         }
         while true {
             if let step = self.due.popFirst() { return step }
@@ -192,6 +200,7 @@ struct SchedulerMachine: ~Copyable {
         let cycle = self.cycle(for: pod)
         switch cycle.run(with: verdict, random: &self.random) {
         case .node(let node): self.reserve(node, for: cycle.input, now: now)
+        case .error(let message): self.fail(pod, message: message, now: now)
         case .unschedulable(let diagnosis):
             let isVetted = self.settings.extenders.contains { !$0.preemptVerb.isEmpty && $0.isInterested(in: pod) }
             guard isVetted, case .candidates = diagnosis.preemption else {
@@ -207,9 +216,8 @@ struct SchedulerMachine: ~Copyable {
         if !pod.claims.isEmpty, input.profile.filters.contains(.volumeBinding), let node = self.cluster.node(name) {
             plans = (try? PodClaims(pod, self.cluster.volumes).bindings(on: node).get()) ?? []
         }
-        if pod.hasResourceClaims, input.profile.filters.contains(.dynamicResources), let node = self.cluster.node(name)
-        {
-            let reservations = DynamicResourcesFilter.reservations(on: node, input)
+        if let filter = input.claimFilter, let node = self.cluster.node(name) {
+            let reservations = filter.reservations(on: node, random: &self.random)
             self.cluster.devices.assume(reservations, for: pod.key)
         }
         if self.cluster.hasNominations { self.nominate(pod, to: name) }
@@ -222,17 +230,22 @@ struct SchedulerMachine: ~Copyable {
         let writes = plans.compactMap { $0.assume(on: name, in: &self.cluster.volumes) }
         let deadline = now + input.profile.bindTimeout
         self.preBindings.add(.init(pod: pod, node: name, plans: plans, isPartial: isPartial, deadline: deadline))
-        self.due.append(.bindVolumes(pod, writes))
+        self.due.append(.bindVolumes(pod, node: name, writes))
     }
 
     private mutating func reject(_ pod: ScheduledPod, _ diagnosis: SchedulingCycle.Diagnosis, now: Instant) {
-        if let claim = diagnosis.deallocation { self.due.append(.deallocate(claim)) }
-        if case .candidates(let all) = diagnosis.preemption, let best = PreemptionCandidate.best(of: all) {
+        if let release = diagnosis.release { self.due.append(.releaseClaim(release)) }
+        if case .candidates(let all) = diagnosis.preemption, var best = PreemptionCandidate.best(of: all) {
             let outdone = self.cluster.outdone(by: pod, on: best.node)
             self.nominate(pod, to: best.node)
+            // A victim that still waits for its volumes or devices goes back to the queue instead of being deleted.
+            for entry in best.victims.compactMap({ self.preBindings[$0.key] }) {
+                best.victims.removeAll { $0.key == entry.pod.key }
+                self.failPreBinding(entry, reason: "preempted by DefaultPreemption", now: now)
+            }
             return self.due.append(.preempt(pod, best, outdone: outdone, diagnosis))
         }
-        let keepsNomination = if case .refused(_, let keeps) = diagnosis.preemption { keeps } else { true }
+        let keepsNomination = if case .refused(_, let keeps) = diagnosis.preemption { keeps } else { false }
         if !keepsNomination { self.nominate(pod, to: "") }
         self.queue.unschedulable(pod.key, plugins: diagnosis.plugins, now: now)
         self.due.append(.report(pod, message: diagnosis.message, withdrawsNomination: !keepsNomination))
@@ -278,6 +291,7 @@ struct SchedulerMachine: ~Copyable {
         guard let node = self.cluster.node(entry.node) else {
             return self.failPreBinding(entry, reason: "node \"\(entry.node)\" not found", now: now)
         }
+        guard entry.resourceClaims.isEmpty else { return self.checkDevices(of: entry, now: now) }
         let progress = entry.plans.map { $0.progress(on: node, in: self.cluster.volumes) }
         for case .failed(let reason) in progress { return self.failPreBinding(entry, reason: reason, now: now) }
         guard !progress.contains(.pending) else { return }
@@ -290,7 +304,7 @@ struct SchedulerMachine: ~Copyable {
     /// - Parameter writes: the one that failed, and those that were to follow it.
     mutating func volumeWritesFailed(_ writes: [ClaimPlan.Write], for pod: ScheduledPod, error: String, now: Instant) {
         for write in writes { write.revert(in: &self.cluster.volumes) }
-        if let entry = self.preBindings[pod.key], entry.pod === pod {
+        if let entry = self.preBindings[pod.key], entry.pod === pod, entry.resourceClaims.isEmpty {
             self.failPreBinding(entry, reason: error, now: now)
         }
         // Others may wait for the same claims, or for a volume that is free again.
@@ -299,17 +313,24 @@ struct SchedulerMachine: ~Copyable {
 
     private mutating func failPreBinding(_ entry: PreBindings.Entry, reason: String, now: Instant) {
         self.preBindings.remove(entry.pod.key)
-        let message = "running PreBind plugin \"VolumeBinding\": binding volumes: \(reason)"
-        self.bindingFailed(of: entry.pod, message: message, now: now)
+        let stage = entry.resourceClaims.isEmpty ? #""VolumeBinding": binding volumes"# : #""DynamicResources""#
+        self.bindingFailed(of: entry.pod, message: "running PreBind plugin \(stage): \(reason)", now: now)
     }
 
     // MARK: Resource claims
 
-    mutating func claimChanged(_ key: ObjectKey, to claim: ResourceV1beta1.ResourceClaim?) {
-        self.wake(self.cluster.devices.set(claim, key) ? .devices : .resourceClaim(key))
+    mutating func claimChanged(_ key: ObjectKey, to claim: ResourceV1.ResourceClaim?, now: Instant) {
+        let owner = self.cluster.devices.claims[key].flatMap(ExtendedResourceClaim.owner)
+        self.wake(self.cluster.devices.set(claim, key) ? .devices : .resourceClaim(key, owner: owner))
+        for entry in self.preBindings.waiting(for: [key]) { self.check(entry, now: now) }
     }
 
-    /// - Parameter change: sets ResourceSlices or DeviceClasses in the cluster.
+    mutating func deviceClassChanged(_ name: String, to deviceClass: ResourceV1.DeviceClass?) {
+        self.cluster.devices.classes[name] = deviceClass
+        self.wake(.deviceClass)
+    }
+
+    /// - Parameter change: sets ResourceSlices or DeviceTaintRules in the cluster.
     mutating func devicesChanged(_ change: @Sendable (ClusterState) -> Void) {
         change(self.cluster)
         self.wake(.devices)
@@ -317,7 +338,9 @@ struct SchedulerMachine: ~Copyable {
 
     /// Binds an assumed pod whose volumes are ready, after its ResourceClaims have been reserved.
     private mutating func bind(_ pod: ScheduledPod, to node: String) {
-        let reservations = self.cluster.devices.takeReservations(of: pod.key)
+        var reservations = self.cluster.devices.takeReservations(of: pod.key)
+        // The status must no longer name the claim of an earlier attempt, if this node needs none.
+        if reservations == nil, pod.pod.status.extendedResourceClaimStatus != nil { reservations = [] }
         self.due.append(reservations.map { .reserveClaims(pod, node: node, $0) } ?? .bind(pod, node: node))
     }
 
@@ -334,13 +357,16 @@ struct SchedulerMachine: ~Copyable {
         _ reservations: [ClaimReservation],
         for pod: ScheduledPod,
         on node: String,
-        written: [ResourceV1beta1.ResourceClaim],
+        written: [ResourceV1.ResourceClaim],
         error: String?,
         now: Instant
     ) {
         self.cluster.devices.finish(reservations, written: written)
-        if let error {
+        if error != nil || self.cluster.placed(pod.key)?.uid != pod.uid {
+            _ = self.cluster.devices.forgetUnwatchedClaims(of: pod.key)
             self.wake(.devices)
+        }
+        if let error {
             return self.bindingFailed(
                 of: pod,
                 message: "running PreBind plugin \"DynamicResources\": \(error)",
@@ -348,7 +374,27 @@ struct SchedulerMachine: ~Copyable {
             )
         }
         for reservation in reservations { self.wake(.resourceClaim(reservation.key)) }
-        if self.cluster.isAssumed(pod) { self.due.append(.bind(pod, node: node)) }
+        guard self.cluster.isAssumed(pod), let timeout = self.profile(of: pod)?.deviceBindingTimeout else { return }
+        let awaited = written.filter { BindingConditions(of: $0) != .met }.map { ObjectKey($0.metadata) }
+        guard !awaited.isEmpty else { return self.due.append(.bind(pod, node: node)) }
+        let entry = PreBindings.Entry(pod: pod, node: node, resourceClaims: awaited, deadline: now + timeout)
+        self.preBindings.add(entry)
+        self.check(entry, now: now)
+    }
+
+    private mutating func checkDevices(of entry: PreBindings.Entry, now: Instant) {
+        let states = entry.resourceClaims.map { self.bindingConditions(of: $0, for: entry.pod) }
+        for case .failed(let reason) in states { return self.failPreBinding(entry, reason: reason, now: now) }
+        guard !states.contains(.pending) else { return }
+        self.preBindings.remove(entry.pod.key)
+        self.due.append(.bind(entry.pod, node: entry.node))
+    }
+
+    private func bindingConditions(of key: ObjectKey, for pod: ScheduledPod) -> BindingConditions {
+        guard let claim = self.cluster.devices.claims[key], claim.isReserved(for: pod.pod) else {
+            return .failed(reason: "claim \(key) got deallocated elsewhere in the meantime")
+        }
+        return BindingConditions(of: claim)
     }
 
     // MARK: Results of writes
@@ -371,7 +417,8 @@ struct SchedulerMachine: ~Copyable {
 
     /// Records that the victims are being deleted; the pod waits until they are gone.
     mutating func didPreempt(for pod: ScheduledPod, plugins: Set<SchedulerPlugin>, now: Instant) {
-        if self.queued(pod) != nil { self.queue.unschedulable(pod.key, plugins: plugins, now: now) }
+        guard self.queued(pod) != nil else { return }
+        self.queue.unschedulable(pod.key, plugins: plugins, hasPreempted: true, now: now)
     }
 
     mutating func preemptionFailed(for pod: ScheduledPod, now: Instant) {
@@ -381,7 +428,8 @@ struct SchedulerMachine: ~Copyable {
 
     private mutating func fail(_ pod: ScheduledPod, message: String, now: Instant) {
         guard let pod = self.queued(pod) else { return }
-        self.retry(pod, now: now)
+        self.nominate(pod, to: "")
+        self.queue.failed(pod.key, now: now)
         self.due.append(.reportError(pod, message: message))
     }
 

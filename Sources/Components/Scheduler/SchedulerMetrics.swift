@@ -9,6 +9,8 @@ struct SchedulerMetrics: Sendable {
 
     /// The time of filtering and scoring, without that of extenders.
     let algorithmDurations: Metric<Histogram>
+    /// The creations of ResourceClaims for extended resources, by `success` or `failure`.
+    let claimCreations: Metric<Int>
     private let attempts: Metric<Int>
     private let attemptDurations: Metric<Histogram>
     private let podAttempts: Metric<Histogram>
@@ -21,6 +23,11 @@ struct SchedulerMetrics: Sendable {
             "scheduler_scheduling_algorithm_duration_seconds",
             help: "Time to choose a node.",
             bounds: bounds
+        )
+        self.claimCreations = registry.counter(
+            "scheduler_resourceclaim_creates_total",
+            help: "ResourceClaims created for extended resources, by result.",
+            labels: ["status"]
         )
         self.attempts = registry.counter(
             "scheduler_schedule_attempts_total",

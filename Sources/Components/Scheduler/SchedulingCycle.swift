@@ -7,6 +7,8 @@ struct SchedulingCycle {
     enum Outcome {
         case node(String)
         case unschedulable(Diagnosis)
+        /// A plugin has failed, with this message.
+        case error(String)
     }
 
     /// The reasons why no node is feasible.
@@ -17,10 +19,10 @@ struct SchedulingCycle {
         var plugins: Set<SchedulerPlugin> = []
         /// The outcome of preemption; nil if it was not tried.
         var preemption: Preemption.Outcome?
-        /// The verdict of DynamicResources' PostFilter; nil without its feature gate.
+        /// The verdict of DynamicResources' PostFilter; nil if it is disabled.
         var claimVerdict: String?
-        /// A ResourceClaim as it is to be written, so that the next attempt can allocate it elsewhere.
-        var deallocation: ResourceV1beta1.ResourceClaim?
+        /// A change to a ResourceClaim that may let the next attempt succeed.
+        var release: ClaimRelease?
 
         /// The message of the FailedScheduling event.
         var message: String {
@@ -34,7 +36,7 @@ struct SchedulingCycle {
     private static let feasibleMin = 100
     private static let batchMin = 32
 
-    let input: PluginInput
+    private(set) var input: PluginInput
     private var filters: [(plugin: SchedulerPlugin, filter: any Filter)] = []
     /// The reason why no node is feasible, from a plugin's PreFilter.
     private var problem: (plugin: SchedulerPlugin, rejection: Rejection)?
@@ -50,6 +52,7 @@ struct SchedulingCycle {
             do {
                 guard let filter = try plugin.filter?.init(input) else { continue }
                 self.filters.append((plugin, filter))
+                if plugin == .dynamicResources { self.input.claimFilter = filter as? DynamicResourcesFilter }
                 guard plugin == .nodeAffinity, let names = (filter as? NodeAffinityFilter)?.nodeNames else { continue }
                 self.named = names.sorted().compactMap { input.cluster.node($0)?.slot }
             } catch {
@@ -71,6 +74,7 @@ struct SchedulingCycle {
         } else if nodes.isEmpty {
             nodes = self.search()
         }
+        if let error = self.input.claimFilter?.error(hasFeasibleNode: !nodes.isEmpty) { return .error(error) }
         guard !nodes.isEmpty else { return .unschedulable(self.diagnose(verdict, random: &random)) }
         return .node(self.cluster.nodes[self.best(of: nodes, verdict, random: &random)].name)
     }
@@ -205,18 +209,27 @@ struct SchedulingCycle {
         }
         // Nobody knows what makes an extender change its mind.
         if verdict != nil { diagnosis.plugins = [] }
-        if self.cluster.devices.isEnabled { self.considerDeallocation(for: &diagnosis) }
+        if self.input.profile.releasesClaims {
+            if let problem, problem.plugin != .dynamicResources {
+                // kube-scheduler says this, and tries no preemption, when a plugin before DynamicResources has
+                // ruled out all nodes at once.
+                diagnosis.claimVerdict = "not found"
+                return diagnosis
+            }
+            self.considerRelease(for: &diagnosis)
+        }
         if self.input.profile.preempts { diagnosis.preemption = Preemption(self).run(on: resolvable, random: &random) }
         return diagnosis
     }
 
-    private func considerDeallocation(for diagnosis: inout Diagnosis) {
-        guard let filter = self.filters.compactMap({ $0.filter as? DynamicResourcesFilter }).first else {
-            return diagnosis.claimVerdict = "no new claims to deallocate"
+    private func considerRelease(for diagnosis: inout Diagnosis) {
+        guard let filter = self.input.claimFilter else { return diagnosis.claimVerdict = "no new claims to deallocate" }
+        diagnosis.release = filter.release
+        switch diagnosis.release?.action {
+        case .deallocate: diagnosis.claimVerdict = "deallocation of ResourceClaim completed"
+        case .delete: diagnosis.claimVerdict = "deletion of ResourceClaim completed"
+        case .unreserve, nil: diagnosis.claimVerdict = "still not schedulable"
         }
-        diagnosis.deallocation = filter.deallocation
-        diagnosis.claimVerdict =
-            diagnosis.deallocation == nil ? "still not schedulable" : "deallocation of ResourceClaim completed"
     }
 }
 

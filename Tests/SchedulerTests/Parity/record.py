@@ -1,9 +1,10 @@
 #!/usr/bin/env python3
-"""Records what kube-scheduler 1.32 makes of random clusters, for `SchedulerParityTests`.
+"""Records what kube-scheduler 1.36 makes of random clusters, for `SchedulerParityTests`.
 
 Usage: record.py KUBE-SCHEDULER URL SEED CLUSTERS > answers.jsonl
 URL is that of `kubectl proxy` to an empty API server without controllers. Each cluster is a line with its objects, and
 then a line for each pod that was tried on it, with the FailedScheduling message or the total score of each node.
+Every other cluster has devices, and the lines of its pods also have their claims and allocations.
 """
 import json, queue, random, re, subprocess, sys, tempfile, threading, time, urllib.request
 
@@ -18,6 +19,8 @@ PATHS = {
     "StorageClass": "apis/storage.k8s.io/v1/storageclasses", "CSINode": "apis/storage.k8s.io/v1/csinodes",
     "CSIDriver": "apis/storage.k8s.io/v1/csidrivers",
     "CSIStorageCapacity": "apis/storage.k8s.io/v1/namespaces/{}/csistoragecapacities",
+    "DeviceClass": "apis/resource.k8s.io/v1/deviceclasses", "ResourceSlice": "apis/resource.k8s.io/v1/resourceslices",
+    "ResourceClaim": "apis/resource.k8s.io/v1/namespaces/{}/resourceclaims",
 }
 PROFILES = [{"schedulerName": "default-scheduler"}] + [
     {"schedulerName": name, "plugins": plugins, "pluginConfig": [{"name": k, "args": v} for k, v in args.items()]}
@@ -63,7 +66,7 @@ def create(made):
 
 def delete(made):
     call("DELETE", path(made) + "?gracePeriodSeconds=0")
-    if made["kind"].startswith("Persistent"):
+    if made["kind"].startswith(("Persistent", "ResourceClaim")):
         call("PATCH", path(made), {"metadata": {"finalizers": None}})
 
 
@@ -89,7 +92,7 @@ def node(name):
     taints = maybe(0.3, lambda: [{"key": "k", "value": pick(*"vw"), "effect": pick("NoSchedule", "PreferNoSchedule")}])
     images = maybe(0.4, lambda: [{"names": ["big:latest"], "sizeBytes": 900_000_000}])
     return new("Node", name, labels=some(**{HOST: name, ZONE: pick("a", "a", "b", "b", "c", "")}),
-               spec=some(taints=taints, unschedulable=random.random() < 0.1), status=some(allocatable=amounts, images=images))
+               spec=some(taints=taints, unschedulable=random.random() < 0.1), status=some(allocatable=amounts, images=images, declaredFeatures=maybe(0.5, lambda: ["RestartAllContainersOnContainerExits"])))
 
 
 def pod(name, node=None):
@@ -101,7 +104,12 @@ def pod(name, node=None):
     claims = maybe(0.3, lambda: random.sample(["zonal", "labelled", "single", "late", "static", "tight"] + ([] if node else ["immediate", "missing", "dangling"]), pick(1, 1, 2)))
     volumes = [{"name": name, "persistentVolumeClaim": {"claimName": name}} for name in claims or []]
     volumes += maybe(0.08, lambda: [{"name": "disk", "iscsi": {"targetPortal": "t", "iqn": "iqn.2001-04.com.example:d", "lun": 0, "readOnly": pick(True, False)}}]) or []
-    spec = some(nodeName=node, containers=[container], volumes=volumes, affinity=affinity)
+    volumes += maybe(0.1, lambda: [{"name": "image", "image": {"reference": "big"}}]) or []
+    sidecar = {"name": "s", "image": "small", "restartPolicy": "Always", **pick(
+        {"ports": [{"containerPort": 81, "hostPort": 81}]},
+        {"restartPolicyRules": [{"action": "RestartAllContainers", "exitCodes": {"operator": "In", "values": [1]}}]})}
+    spec = some(nodeName=node, containers=[container], volumes=volumes, affinity=affinity, initContainers=maybe(0.2, lambda: [sidecar]),
+                resources=maybe(0.07, lambda: {"requests": {"cpu": "1600m", "memory": "3Gi"}}))
     if not node:
         named = lambda: {"matchFields": [{"key": "metadata.name", "operator": "In", "values": [pick("n0", "n1", "n9")]} for _ in range(pick(1, 1, 1, 2))]}
         affinity.update(some(nodeAffinity=some(
@@ -143,6 +151,77 @@ def cluster():
     ] + [pod(f"old{number}", pick(*names)) for number in range(2 * len(names))]
 
 
+def cel(expression): return [{"cel": {"expression": expression}}]
+def opaque(tag): return {"opaque": {"driver": "d.io", "parameters": {"tag": tag}}}
+def counters(amount): return {"counters": {"cores": {"value": amount}}}
+
+
+def device(name, partitioned):
+    made = {"name": name, "attributes": {"numa": {"int": pick(0, 1, 2)}}, "capacity": {"memory": {"value": pick("4Gi", "8Gi")}}}
+    if partitioned:
+        return {**made, "consumesCounters": [{"counterSet": "card", **counters(pick("1", "2", "4"))}]}
+    if random.random() < 0.3:
+        made["allowMultipleAllocations"] = True
+        made["capacity"]["memory"].update(some(requestPolicy=pick(
+            None, {"default": "1Gi", "validValues": ["1Gi", "3Gi"]}, {"default": "1Gi", "validRange": {"min": "1Gi", "step": "1Gi", "max": "4Gi"}})))
+    return {**made, **some(taints=maybe(0.2, lambda: [{"key": "k", "effect": pick("NoSchedule", "NoExecute", "None")}]), bindsToNode=random.random() < 0.1)}
+
+
+def pool(name, partitioned, **reach):
+    devices = [device(f"d{number}", partitioned) for number in range(pick(2, 4, 6))]
+    for made in devices if "perDeviceNodeSelection" in reach else []:
+        made.update(pick({"nodeName": "n0"}, {"allNodes": True}, {"nodeSelector": {"nodeSelectorTerms": [zones()]}}))
+    parts = [{"devices": devices}] + [{"sharedCounters": [{"name": "card", **counters("6")}]}] * partitioned
+    count = len(parts) + (not partitioned and random.random() < 0.05)
+    return [new("ResourceSlice", f"{name}-{number}", spec={"driver": "d.io", "pool": {"name": name, "resourceSliceCount": count}, **reach, **part})
+            for number, part in enumerate(parts)]
+
+
+def device_cluster(partitioned):
+    names = ["n0", "n1", "n2"]
+    shared = pick({"allNodes": True}, {"nodeSelector": {"nodeSelectorTerms": [zones()]}}, {"perDeviceNodeSelection": True})
+    return [{**node(name), "spec": {}} for name in names] + [
+        new("DeviceClass", "any", spec={"extendedResourceName": "example.com/gpu", "config": [opaque("class")]}),
+        new("DeviceClass", "near", spec={"selectors": cel("device.attributes['d.io'].numa < 2")}),
+    ] + [part for name in names for part in pool(name, partitioned, nodeName=name)] + pool("fabric", partitioned, **shared)
+
+
+def option(**more):
+    amount = maybe(0.08, lambda: {"allocationMode": "All"}) or {"allocationMode": "ExactCount", "count": maybe(0.02, lambda: 33) or pick(1, 1, 1, 2)}
+    test = maybe(0.02, lambda: "other") or f"numa == {pick(0, 1, 2)}"
+    return some(deviceClassName=maybe(0.02, lambda: "gone") or pick("any", "any", "near"), selectors=maybe(0.3, lambda: cel(f"device.attributes['d.io'].{test}")),
+                tolerations=maybe(0.3, lambda: [{"key": "k", "operator": "Exists"}]), capacity=maybe(0.3, lambda: {"requests": {"memory": pick("500Mi", "1500Mi", "6Gi")}}), **amount, **more)
+
+
+def device_pod(name, partitioned):
+    """A pod with extended resources, or a pod and its claim. Partitions get no constraints and no admin access, with which
+    kube-scheduler counts them twice, and distinctAttribute needs single devices, since it remembers one for each request."""
+    if random.random() < 0.2:
+        def container(name):
+            amounts = {pick("example.com/gpu", "example.com/gpu", "deviceclass.resource.kubernetes.io/near"): pick("1", "1", "2")}
+            return {"name": name, "image": "small", "resources": {"requests": amounts, "limits": amounts}}
+        initial = [{**container(f"i{number}"), **some(restartPolicy=pick("", "", "Always"))} for number in range(pick(0, 1, 2))]
+        return new("Pod", name, "one", spec=some(containers=[container("c")], initContainers=initial, schedulerName=pick("", "packing"))), None
+    requests = [{"name": f"r{number}", **pick({"exactly": option(adminAccess=not partitioned and random.random() < 0.15)}, {"firstAvailable": [option(name=sub) for sub in "ab"]})}
+                for number in range(pick(1, 1, 2))]
+    kind = "matchAttribute" if re.search('"All"|"count": 2', json.dumps(requests)) else pick("matchAttribute", "distinctAttribute")
+    devices = some(requests=requests, constraints=not partitioned and maybe(0.4, lambda: [{kind: "d.io/numa"}]),
+                   config=maybe(0.3, lambda: [{"requests": ["r0" if "exactly" in requests[0] else "r0/b"], **opaque("claim")}]))
+    spec = {"containers": [{"name": "c", "image": "small"}], "resourceClaims": [{"name": "c", "resourceClaimName": name}]}
+    return new("Pod", name, "one", spec=spec), new("ResourceClaim", name, "one", spec={"devices": devices})
+
+
+def resource_claims(): return [{**made, "kind": "ResourceClaim"} for made in call("GET", PATHS["ResourceClaim"].format("one"))["items"]]
+
+
+def allocations(probe):
+    bound = call("GET", path(probe))
+    own = [made["status"]["allocation"] for made in resource_claims() if bound["metadata"]["uid"] in json.dumps(made["status"])]
+    mappings = bound["status"].get("extendedResourceClaimStatus", {}).get("requestMappings", [])
+    return some(node=bound["spec"]["nodeName"], allocations=[some(**{**made, "allocationTimestamp": None}) for made in own],
+                mappings=[f'{entry["containerName"]}={entry["requestName"]}' for entry in mappings])
+
+
 def waits(pod): return re.search('"(late|static|tight)"', json.dumps(pod))
 
 
@@ -167,12 +246,13 @@ with tempfile.TemporaryDirectory() as directory:
     with open(f"{directory}/config", "w") as file:
         json.dump({**CONFIGURATION, "leaderElection": {"leaderElect": False}, "clientConnection": {"kubeconfig": f"{directory}/kubeconfig", "qps": -1}}, file)
     for namespace in "one", "two":
-        create(new("Namespace", namespace))
+        create(new("Namespace", namespace, labels={"resource.kubernetes.io/admin-access": "true"}))
         create(new("ServiceAccount", "default", namespace))
     write = lambda line: print(json.dumps(line, separators=(",", ":")), flush=True)
     write(CONFIGURATION)
-    for _ in range(clusters):
-        objects = cluster()
+    for place in range(clusters):
+        has_devices, partitioned = place % 2 == 1, place % 6 == 3
+        objects = device_cluster(partitioned) if has_devices else cluster()
         for made in objects:
             create(made)
         write({"cluster": objects})
@@ -180,10 +260,12 @@ with tempfile.TemporaryDirectory() as directory:
         lines = queue.Queue()
         threading.Thread(target=lambda source, lines: [lines.put(line) for line in source], args=(scheduler.stderr, lines)).start()
         log = iter(lambda: lines.get(timeout=60), None)
-        for number in range(20):
-            probe = pod(f"new{number}")
+        for number in range(10 if has_devices else 20):
+            probe, wish = device_pod(f"new{number}", partitioned) if has_devices else (pod(f"new{number}"), None)
+            if wish:
+                create(wish)
             result = answer(probe, log)
-            write({"pod": probe, **result})
+            write({**some(pod=probe, claim=wish), **result, **(allocations(probe) if has_devices and "scores" in result else {})})
             delete(probe)
             state = "scheduled" if "scores" in result else "unscheduled"
             # It has assumed volumes now, or forgets a host port that two pods shared: its cluster is no longer ours.
@@ -193,5 +275,5 @@ with tempfile.TemporaryDirectory() as directory:
             time.sleep(0.1)
         scheduler.kill()
         scheduler.wait()
-        for made in objects:
+        for made in objects + resource_claims():
             delete(made)

@@ -102,10 +102,15 @@ extension ControlPlaneNode {
         configuration.additionalControllers += self.options.addOns.all.flatMap { $0.controllers(self.options) }
         configuration.leaderElectionIdentity = self.candidate
         configuration.isOnlyCandidate = self.isOnlyControlPlane
-        try await ComponentServer(client: configuration.client, clock: self.clock, logger: logger)
-            .serve(at: self.securePlace(port: ComponentServer.controllerManagerPort)) {
-                try await Self.campaign(logger, ControllerManager(configuration).run)
-            }
+        try await ComponentServer(
+            name: "kube-controller-manager",
+            client: configuration.client,
+            clock: self.clock,
+            logger: logger
+        )
+        .serve(at: self.securePlace(port: ComponentServer.controllerManagerPort)) {
+            try await Self.campaign(logger, ControllerManager(configuration).run)
+        }
     }
 
     /// Returns the address of a `ComponentServer`, with the certificate for the node's name and addresses.
@@ -137,12 +142,17 @@ extension ControlPlaneNode {
             logger: self.logger.of("scheduler")
         )
         configuration.settings = try SchedulerSettings(self.options)
-        configuration.settings.allocatesDevices = self.options.features.has(.dynamicResourceAllocation)
+        configuration.settings.features = self.options.features
         configuration.leaderElectionIdentity = self.candidate
         configuration.isOnlyCandidate = self.isOnlyControlPlane
-        try await ComponentServer(client: configuration.client, clock: self.clock, logger: configuration.logger)
-            .serve(at: self.securePlace(port: ComponentServer.schedulerPort)) {
-                try await Self.campaign(configuration.logger) { try await Scheduler(configuration).run() }
-            }
+        try await ComponentServer(
+            name: "kube-scheduler",
+            client: configuration.client,
+            clock: self.clock,
+            logger: configuration.logger
+        )
+        .serve(at: self.securePlace(port: ComponentServer.schedulerPort)) {
+            try await Self.campaign(configuration.logger) { try await Scheduler(configuration).run() }
+        }
     }
 }

@@ -35,10 +35,16 @@ struct SchedulerCommand: AsyncParsableCommand {
             logger: logger
         )
         configuration.settings = settings
-        configuration.settings.allocatesDevices = try self.features.gates().has(.dynamicResourceAllocation)
+        configuration.settings.features = try self.features.gates()
+        try self.features.gates().logThoseWithoutEffect(to: logger)
         if self.leaderElect ?? settings.electsLeader { configuration.leaderElectionIdentity = LeaderIdentity.make() }
         let place = try self.serving.place(standardPort: ComponentServer.schedulerPort, files: files)
-        let server = ComponentServer(client: configuration.client, clock: configuration.clock, logger: logger)
+        let server = ComponentServer(
+            name: "kube-scheduler",
+            client: configuration.client,
+            clock: configuration.clock,
+            logger: logger
+        )
         try await ComponentRun.supervised("scheduler", logger: logger, following: files) { [configuration] in
             try await server.serve(at: place) { try await Scheduler(configuration).run() }
         }

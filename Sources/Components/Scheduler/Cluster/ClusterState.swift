@@ -185,6 +185,12 @@ final class ClusterState {
         self.placements[pod.key].map { $0.isAssumed && $0.resident.pod.uid == pod.uid } ?? false
     }
 
+    /// The numbers of nodes and pods, by the types of `scheduler_cache_size`.
+    var sizes: [(type: String, count: Int)] {
+        let assumed = self.placements.values.count(where: \.isAssumed)
+        return [("assumed_pods", assumed), ("nodes", self.slots.count), ("pods", self.placements.count)]
+    }
+
     // MARK: Nominations
 
     var hasNominations: Bool { !self.nominations.isEmpty }

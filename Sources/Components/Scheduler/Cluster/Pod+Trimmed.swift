@@ -3,18 +3,19 @@ internal import Wire
 
 extension CoreV1.Pod {
     /// A bound pod with only the fields that bear on other pods' decisions: most of a scheduler's memory is such pods.
+    /// Its spec has the requests that it holds during a resize, so that the containers' statuses need not be kept.
     var trimmedIfBound: CoreV1.Pod {
-        let (metadata, spec, status) = (self.metadata, self.spec, self.status)
-        guard !spec.nodeName.isEmpty else { return self }
+        guard !self.spec.nodeName.isEmpty else { return self }
+        let (metadata, spec, status) = (self.metadata, PodResources.heldSpec(of: self), self.status)
         return CoreV1.Pod { pod in
             pod.metadata = MetaV1.ObjectMeta {
                 ($0.namespace, $0.name, $0.uid) = (metadata.namespace, metadata.name, metadata.uid)
                 ($0.resourceVersion, $0.labels) = (metadata.resourceVersion, metadata.labels)
-                $0.deletionTimestamp = metadata.deletionTimestamp
+                ($0.generation, $0.deletionTimestamp) = (metadata.generation, metadata.deletionTimestamp)
             }
             pod.spec = CoreV1.PodSpec {
                 ($0.nodeName, $0.priority, $0.affinity) = (spec.nodeName, spec.priority, spec.affinity)
-                ($0.overhead, $0.resourceClaims) = (spec.overhead, spec.resourceClaims)
+                ($0.overhead, $0.resources, $0.resourceClaims) = (spec.overhead, spec.resources, spec.resourceClaims)
                 $0.initContainers = spec.initContainers.map(Self.trimmed)
                 $0.containers = spec.containers.map(Self.trimmed)
                 $0.volumes = spec.volumes.filter { volume in
@@ -24,9 +25,8 @@ extension CoreV1.Pod {
                 }
             }
             pod.status = CoreV1.PodStatus {
-                ($0.phase, $0.startTime, $0.resize) = (status.phase, status.startTime, status.resize)
+                ($0.phase, $0.startTime) = (status.phase, status.startTime)
                 if PreemptionCondition.isSet(on: self) { $0.conditions = status.conditions }
-                $0.containerStatuses = status.containerStatuses.filter { $0.resources != nil }
             }
         }
     }

@@ -39,27 +39,22 @@ struct PodDemand: Hashable, Sendable {
     let disks: [Disk]
 
     init(_ pod: CoreV1.Pod) {
-        let spec = pod.spec
-        let containers = spec.containers
-        let (statuses, isInfeasible) = (pod.status.containerStatuses, pod.status.resize == .infeasible)
-        let running = containers.map { container in
-            guard let applied = statuses.first(where: { $0.name == container.name })?.resources?.requests else {
-                return Requests(container)
-            }
-            // While a container is being resized, its node has to hold the old size and the new, unless it never can.
-            var resized = container
-            resized.resources.requests =
-                isInfeasible
-                ? applied : applied.merging(container.resources.requests) { $0.amount < $1.amount ? $1 : $0 }
-            return Requests(resized)
+        // While a pod is being resized, its node has to hold the old size and the new, unless it never can.
+        let spec = PodResources.heldSpec(of: pod)
+        let (containers, initContainers) = (spec.containers, spec.initContainers)
+        let (running, initial) = (containers.map(Requests.init), initContainers.map(Requests.init))
+        let (overhead, podLevel) = (ResourceAmounts(spec.overhead), spec.resources?.requests ?? [:])
+        func total(_ amounts: (Requests) -> ResourceAmounts) -> ResourceAmounts {
+            var sum = Self.sum(of: amounts, initial: initial, running: running)
+            sum.set(podLevel)
+            return sum + overhead
         }
-        let initial = spec.initContainers.map(Requests.init)
-        let overhead = ResourceAmounts(spec.overhead)
-        var requests = Self.sum(of: \.plain, initial: initial, running: running) + overhead
+        var requests = total(\.plain)
         requests.standard.pods = 1
         self.requests = requests
-        self.scoredRequests = (Self.sum(of: \.scored, initial: initial, running: running) + overhead).standard
-        self.hostPorts = containers.flatMap(\.ports).filter { $0.hostPort > 0 }.map { port in
+        self.scoredRequests = total(\.scored).standard
+        let sidecars = initContainers.filter { $0.restartPolicy == .always }
+        self.hostPorts = (containers + sidecars).flatMap(\.ports).filter { $0.hostPort > 0 }.map { port in
             HostPort(
                 address: port.hostIP.isEmpty ? "0.0.0.0" : port.hostIP,
                 protocol: port.protocol.isEmpty ? .tcp : port.protocol,

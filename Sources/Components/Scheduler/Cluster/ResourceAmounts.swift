@@ -42,7 +42,10 @@ struct ResourceAmounts: Hashable, Sendable {
 
     init() {}
 
-    init(_ list: [String: Resource.Quantity]) {
+    init(_ list: [String: Resource.Quantity]) { self.set(list) }
+
+    /// Replaces the amounts of the listed resources.
+    mutating func set(_ list: [String: Resource.Quantity]) {
         for (name, quantity) in list {
             let exact = name == "cpu" ? quantity.amount.milliValue : quantity.amount.value
             // The amounts in a status are not validated, and may be negative.

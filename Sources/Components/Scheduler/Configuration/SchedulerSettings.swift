@@ -1,9 +1,10 @@
 internal import Documents
+package import KubernetesAPI
 
 /// A KubeSchedulerConfiguration (kubescheduler.config.k8s.io/v1).
 package struct SchedulerSettings: Sendable {
-    /// True if the feature gate DynamicResourceAllocation is on.
-    package var allocatesDevices = false
+    /// The feature gates.
+    package var features = FeatureGates()
     /// `clientConnection.kubeconfig`; empty if it names none.
     package private(set) var kubeconfig = ""
     /// `leaderElection.leaderElect`.

@@ -8,7 +8,7 @@ extension SchedulingProfile {
 
     private static let extensionPoints = [
         "multiPoint", "preEnqueue", "queueSort", "preFilter", "filter", "postFilter", "preScore", "score", "reserve",
-        "permit", "preBind", "bind", "postBind",
+        "permit", "preBind", "bind", "postBind", "placementGenerate", "placementScore",
     ]
 
     /// Reads an element of `profiles`.
@@ -44,6 +44,7 @@ extension SchedulingProfile {
         }
         self.obeysGates = has(.schedulingGates, at: "preEnqueue")
         self.preempts = has(.defaultPreemption, at: "postFilter")
+        self.releasesClaims = has(.dynamicResources, at: "postFilter")
         self.filters = (points["filter"] ?? []).map(\.plugin).filter { $0.filter != nil }
         self.scores = (points["score"] ?? []).filter { $0.plugin.score != nil }.map { ($0.plugin, max(1, $0.weight)) }
     }
@@ -96,6 +97,16 @@ extension SchedulingProfile {
         case .volumeBinding:
             try allow("bindTimeoutSeconds")
             self.bindTimeout = .seconds(try field["bindTimeoutSeconds"].integer(in: 0...Int(Int32.max)) ?? 600)
+        case .dynamicResources:
+            try allow("filterTimeout", "bindingTimeout")
+            self.deviceBindingTimeout = try field["bindingTimeout"].duration() ?? self.deviceBindingTimeout
+            guard self.deviceBindingTimeout >= .seconds(1) else {
+                throw field["bindingTimeout"].invalid("must be at least 1 second")
+            }
+            if let timeout = try field["filterTimeout"].duration() {
+                guard timeout >= .zero else { throw field["filterTimeout"].invalid("must be zero or positive") }
+                self.deviceSearchTimeout = timeout
+            }
         case .podTopologySpread:
             try allow("defaultingType", "defaultConstraints")
             try self.readSpread(field)

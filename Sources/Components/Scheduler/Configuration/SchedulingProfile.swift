@@ -16,6 +16,7 @@ struct SchedulingProfile: Sendable {
     var scores = SchedulerPlugin.allCases.compactMap { plugin in plugin.score.map { (plugin, $0.weight) } }
     var obeysGates = true
     var preempts = true
+    var releasesClaims = true
     /// The percentage of nodes to find feasible before scoring; 0 adapts it to the size of the cluster.
     var percentageOfNodesToScore = 0
 
@@ -26,6 +27,17 @@ struct SchedulingProfile: Sendable {
     var fitResources: [(name: String, weight: Int)] = [("cpu", 1), ("memory", 1)]
     var balancedResources = ["cpu", "memory"]
     var bindTimeout = Duration.seconds(600)
+    /// DynamicResources' `filterTimeout`; zero for none.
+    var deviceSearchTimeout = Duration.seconds(10)
+    /// The steps of a search for devices on one node. They stand for the timeout, because decisions read no clock,
+    /// and are always limited, because all pods wait meanwhile.
+    var deviceSearchSteps: Int {
+        let longest = Duration.seconds(100)
+        let timeout = self.deviceSearchTimeout == .zero ? longest : min(self.deviceSearchTimeout, longest)
+        return Int(timeout / .microseconds(50))
+    }
+    /// The longest wait for the binding conditions of devices.
+    var deviceBindingTimeout = Duration.seconds(600)
     /// True if `defaultConstraints` are the system's.
     var hasSystemSpread = true
     var defaultConstraints = [("kubernetes.io/hostname", 3), ("topology.kubernetes.io/zone", 5)].map {

@@ -1,3 +1,4 @@
+internal import Core
 internal import Documents
 internal import KubernetesAPI
 internal import Wire
@@ -43,6 +44,12 @@ struct SettingsField {
     func integer(in range: ClosedRange<Int>) throws(Fault) -> Int? {
         try self.read("not in valid range [\(range.lowerBound), \(range.upperBound)]") { value in
             value.integer.flatMap { range.contains(Int($0)) ? Int($0) : nil }
+        }
+    }
+
+    func duration() throws(Fault) -> Duration? {
+        try self.read("must be a duration, such as 5s") { value in
+            value.string.flatMap(DurationText.decode).map { .nanoseconds($0) }
         }
     }
 

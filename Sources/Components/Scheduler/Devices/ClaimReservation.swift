@@ -12,8 +12,10 @@ struct ClaimReservation: Sendable {
     private static let attemptsMax = 10
 
     /// The claim as it was when the pod's node was chosen.
-    let claim: ResourceV1beta1.ResourceClaim
-    let allocation: ResourceV1beta1.AllocationResult
+    var claim: ResourceV1.ResourceClaim
+    var allocation: ResourceV1.AllocationResult
+    /// The requests of each container, if the claim is for extended resources and has to be created first.
+    var mappings: [CoreV1.ContainerExtendedResourceRequest]?
 
     var key: ObjectKey { ObjectKey(self.claim.metadata) }
     /// True if the allocation is yet to be written.
@@ -21,7 +23,7 @@ struct ClaimReservation: Sendable {
 
     /// Writes the reservation, also onto newer versions of the claim, because all pods that share a claim write to it.
     /// - Returns: the claim as the server has stored it.
-    func write(for pod: CoreV1.Pod, with client: KubernetesClient) async throws -> ResourceV1beta1.ResourceClaim {
+    func write(for pod: CoreV1.Pod, with client: KubernetesClient) async throws -> ResourceV1.ResourceClaim {
         var claim = self.claim
         for _ in 1..<Self.attemptsMax {
             do {
@@ -34,16 +36,16 @@ struct ClaimReservation: Sendable {
     }
 
     private func write(
-        over current: ResourceV1beta1.ResourceClaim,
+        over current: ResourceV1.ResourceClaim,
         for pod: CoreV1.Pod,
         with client: KubernetesClient
-    ) async throws -> ResourceV1beta1.ResourceClaim {
+    ) async throws -> ResourceV1.ResourceClaim {
         guard current.metadata.uid == self.claim.metadata.uid, current.metadata.deletionTimestamp == nil else {
             throw Outdated(description: "claim \(self.key) got deleted in the meantime")
         }
         guard current.status.allocation == self.claim.status.allocation else {
-            let change = current.status.allocation == nil ? "deallocated" : "allocated elsewhere"
-            throw Outdated(description: "claim \(self.key) got \(change) in the meantime")
+            let change = current.status.allocation == nil ? "deallocated" : "allocated"
+            throw Outdated(description: "claim \(self.key) got \(change) elsewhere in the meantime")
         }
         var claim = current
         if self.isNew, !claim.metadata.finalizers.contains(ResourceClaims.finalizer) {

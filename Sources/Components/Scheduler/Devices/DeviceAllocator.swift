@@ -1,185 +1,168 @@
-internal import APIRules
+internal import Core
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Wire
 
 /// The allocator of structured parameters (KEP-4381): finds devices for all of a pod's unallocated claims at once.
 struct DeviceAllocator {
-    typealias Device = DeviceInventory.Device
+    private(set) var claims: [ResourceV1.ResourceClaim] = []
+    private var requests: [DeviceRequest] = []
+    private var constraintCount = 0
+    private let classes: DeviceClasses
 
-    private struct Selector {
-        var expression: String
-        var program: DeviceSelectorProgram
-        /// The request's location, for messages.
-        var origin: String
-    }
-
-    private struct Request {
-        var claim: Int
-        var spec: ResourceV1beta1.DeviceRequest
-        var deviceClass: ResourceV1beta1.DeviceClassSpec
-        var selectors: [Selector]
-        /// The request's constraints, as indices into `attributes`.
-        var constraints: [Int]
-    }
-
-    private let claims: [ResourceV1beta1.ResourceClaim]
-    private var requests: [Request] = []
-    /// The `matchAttribute` of each constraint of each claim.
-    private var attributes: [String] = []
+    init(classes: DeviceClasses) { self.classes = classes }
 
     /// - Throws: the reason why no node is feasible.
-    init(_ claims: [ResourceV1beta1.ResourceClaim], classes: [String: ResourceV1beta1.DeviceClassSpec])
-        throws(Rejection)
-    {
-        self.claims = claims
-        for (place, claim) in claims.enumerated() {
-            let (constraints, first) = (claim.spec.devices.constraints, self.attributes.count)
-            self.attributes += constraints.map { $0.matchAttribute ?? "" }
-            for request in claim.spec.devices.requests {
-                let (name, className) = (request.name, request.deviceClassName)
-                guard let deviceClass = classes[className] else {
-                    throw Rejection("request \(name): device class \(className) does not exist", isFinal: true)
-                }
-                let selectors =
-                    try Self.compile(deviceClass.selectors, of: "class \(className)")
-                    + Self.compile(request.selectors, of: "claim \(ObjectKey(claim.metadata))")
-                let own = constraints.indices.filter {
-                    constraints[$0].requests.isEmpty || constraints[$0].requests.contains(name)
-                }
-                self.requests.append(
-                    Request(
-                        claim: place,
-                        spec: request,
-                        deviceClass: deviceClass,
-                        selectors: selectors,
-                        constraints: own.map { first + $0 }
-                    )
-                )
-            }
+    mutating func add(_ claim: ResourceV1.ResourceClaim) throws(Rejection) {
+        let (place, first) = (self.claims.count, self.constraintCount)
+        for request in claim.spec.devices.requests {
+            self.requests.append(
+                try DeviceRequest(request, of: claim, at: place, firstConstraint: first, classes: self.classes)
+            )
         }
+        self.claims.append(claim)
+        self.constraintCount += claim.spec.devices.constraints.count
     }
 
-    private static func compile(
-        _ selectors: [ResourceV1beta1.DeviceSelector],
-        of owner: String
-    ) throws(Rejection) -> [Selector] {
-        var compiled: [Selector] = []
-        for (place, selector) in selectors.enumerated() {
-            let (expression, origin) = (selector.cel?.expression ?? "", "\(owner): selector #\(place)")
-            do throws(DeviceSelectorProgram.Fault) {
-                let program = try DeviceSelectorProgram(expression)
-                compiled.append(Selector(expression: expression, program: program, origin: origin))
-            } catch {
-                throw Rejection("\(origin): CEL compile error: \(error.text)", isFinal: true)
-            }
-        }
-        return compiled
-    }
+    // MARK: Choosing
 
-    /// Returns one allocation for each claim, in their order.
-    /// - Parameters:
-    ///   - allocated: the devices that other claims hold.
-    ///   - steps: the number of devices that the search may still try, which it decrements.
-    func allocate(
-        from pools: [DeviceInventory.Pool],
-        besides allocated: Multiset<DeviceInventory.DeviceID>,
+    /// Chooses the devices on a node.
+    /// - Parameter steps: the number of checks that the search may still make, which it decrements.
+    func choose(
+        on node: NodeState,
+        in state: DeviceState,
         steps: inout Int
-    ) throws(Rejection) -> [ResourceV1beta1.AllocationResult] {
-        var demands: [DeviceSearch.Demand] = []
+    ) throws(AllocationFailure) -> [DeviceSearch.Choice] {
+        guard !self.requests.isEmpty else { return [] }
+        let offers = state.inventory.offers(on: node)
+        var demands: [[DeviceSearch.Demand]] = []
         var totals = [Int](repeating: 0, count: self.claims.count)
         for request in self.requests {
-            let fitting = try self.devices(for: request, in: pools)
-            // A request for all devices needs at least one.
-            let count = request.spec.allocationMode == "All" ? max(1, fitting.count) : Int(clamping: request.spec.count)
-            totals[request.claim] += min(max(0, count), Int(Int32.max))
-            guard totals[request.claim] <= ResourceClaims.devicesMax else {
-                let (claim, limit) = (ObjectKey(self.claims[request.claim].metadata), ResourceClaims.devicesMax)
-                let excess = "number of requested devices \(totals[request.claim]) exceeds the claim limit of \(limit)"
-                throw Rejection("claim \(claim): \(excess)", isFinal: true)
+            let options = try request.options.map { option throws(AllocationFailure) in
+                try Self.demand(for: option, ofClaim: request.claim, from: offers, in: state)
             }
-            let free = fitting.filter { !allocated.contains($0.id) }
-            demands.append(DeviceSearch.Demand(count: count, candidates: free, constraints: request.constraints))
+            totals[request.claim] += options.map(\.count).min() ?? 0
+            demands.append(options)
         }
-        let chosen = try DeviceSearch.solve(demands, attributes: self.attributes, steps: &steps)
-        let choices = Array(zip(self.requests, chosen))
-        return self.claims.enumerated().map { place, claim in
-            Self.allocation(of: claim, choices.filter { $0.0.claim == place })
+        for (claim, total) in zip(self.claims, totals) where total > ResourceClaims.devicesMax {
+            let excess = "number of requested devices \(total) exceeds the claim limit of \(ResourceClaims.devicesMax)"
+            throw .error("claim \(ObjectKey(claim.metadata)): \(excess)")
+        }
+        let counters = Dictionary(uniqueKeysWithValues: offers.flatMap { $0.pool.countersLeft(state.usage) })
+        var search = DeviceSearch(demands, usage: state.usage, countersLeft: counters, steps: steps)
+        defer { steps = search.steps }
+        if let choices = try search.solve() { return choices }
+        let hasInvalid = offers.contains { $0.pool.fault == .invalid }
+        throw .infeasible(hasInvalid ? "invalid resource pools were encountered" : "cannot allocate all claims")
+    }
+
+    private static func demand(
+        for option: DeviceRequest.Option,
+        ofClaim claim: Int,
+        from offers: [DeviceInventory.Offer],
+        in state: DeviceState
+    ) throws(AllocationFailure) -> DeviceSearch.Demand {
+        let takesAll = option.count == nil
+        for (pool, _) in offers where takesAll {
+            guard let fault = pool.fault?.rawValue else { continue }
+            throw .error("\(option.origin): asks for all devices, but resource pool \(pool.id) is currently \(fault)")
+        }
+        var demand = DeviceSearch.Demand(claim: claim, option: option)
+        var selected = 0
+        do throws(AllocationFailure) {
+            for device in offers.filter({ $0.pool.fault == nil }).flatMap(\.devices) {
+                let isFree = option.isAdmin || state.usage.admits(device)
+                guard isFree || takesAll, try option.selects(device),
+                    let share = device.share(for: option.capacity, besides: state.usage.consumed[device.id] ?? [:])
+                else { continue }
+                selected += 1
+                guard isFree, state.inventory.isTolerated(device, by: option.tolerations) else { continue }
+                let values = option.constraints.map { device.attribute($0.attribute) }
+                demand.candidates.append(DeviceSearch.Candidate(device: device, share: share, values: values))
+            }
+        } catch {
+            guard !takesAll else { throw error }
+            demand.failure = error
+        }
+        // A request for all devices needs at least one.
+        demand.count = option.count ?? max(1, selected)
+        return demand
+    }
+
+    // MARK: Results
+
+    /// Returns one allocation for each claim, in their order.
+    /// - Parameter random: makes the identifiers of shares.
+    func allocations(
+        of choices: [DeviceSearch.Choice],
+        on node: String,
+        random: inout SeededGenerator
+    ) -> [ResourceV1.AllocationResult] {
+        self.claims.enumerated().map { place, claim in
+            let own = choices.filter { $0.claim == place }
+            var allocation = ResourceV1.AllocationResult()
+            allocation.devices.results = own.map { Self.result(of: $0, random: &random) }
+            allocation.devices.config = self.configuration(of: claim, options: own.map(\.option))
+            allocation.nodeSelector = Self.nodes(reaching: own.map(\.candidate.device), from: node)
+            return allocation
         }
     }
 
-    private func devices(for request: Request, in pools: [DeviceInventory.Pool]) throws(Rejection) -> [Device] {
-        var devices: [Device] = []
-        for pool in pools {
-            if request.spec.allocationMode == "All", !pool.isComplete {
-                let asker = "claim \(ObjectKey(self.claims[request.claim].metadata)), request \(request.spec.name)"
-                let text = "\(asker): asks for all devices, but resource pool \(pool.id) is currently being updated"
-                throw Rejection(text, isFinal: true)
-            }
-            let count = devices.count
-            for device in pool.devices where try Self.selects(request.selectors, device) { devices.append(device) }
-            if let name = pool.duplicate, devices.count > count {
-                throw Rejection("pool \(pool.id.name) is invalid: duplicate device name \(name)", isFinal: true)
-            }
-        }
-        return devices
+    private static func result(
+        of choice: DeviceSearch.Choice,
+        random: inout SeededGenerator
+    ) -> ResourceV1.DeviceRequestAllocationResult {
+        let (device, option) = (choice.candidate.device, choice.option)
+        var result = ResourceV1.DeviceRequestAllocationResult()
+        (result.driver, result.pool, result.device) = (device.id.pool.driver, device.id.pool.name, device.id.name)
+        (result.request, result.tolerations) = (option.name, option.tolerations)
+        result.adminAccess = option.isAdmin ? true : nil
+        result.bindingConditions = device.spec.bindingConditions
+        result.bindingFailureConditions = device.spec.bindingFailureConditions
+        result.shareID = device.isShareable ? RandomText.uuid(using: &random) : nil
+        result.consumedCapacity = choice.candidate.share.mapValues { Resource.Quantity($0) }
+        return result
     }
 
-    private static func selects(_ selectors: [Selector], _ device: Device) throws(Rejection) -> Bool {
-        for selector in selectors {
-            switch device.meets(selector.program, expression: selector.expression) {
-            case .success(true): continue
-            case .success(false): return false
-            case .failure(let fault):
-                throw Rejection("\(selector.origin): CEL runtime error: \(fault.text)", isFinal: true)
-            }
-        }
-        return true
-    }
-
-    private static func allocation(
-        of claim: ResourceV1beta1.ResourceClaim,
-        _ choices: [(Request, [Device])]
-    ) -> ResourceV1beta1.AllocationResult {
-        typealias Configuration = ResourceV1beta1.DeviceAllocationConfiguration
-        var allocation = ResourceV1beta1.AllocationResult()
-        for (request, devices) in choices {
-            allocation.devices.results += devices.map { device in
-                ResourceV1beta1.DeviceRequestAllocationResult {
-                    $0.request = request.spec.name
-                    $0.driver = device.id.pool.driver
-                    $0.pool = device.id.pool.name
-                    $0.device = device.id.name
-                }
-            }
-            allocation.devices.config += request.deviceClass.config.map { config in
+    /// The configuration of each class once, and then that of the claim, without that of options that were not chosen.
+    private func configuration(
+        of claim: ResourceV1.ResourceClaim,
+        options: [DeviceRequest.Option]
+    ) -> [ResourceV1.DeviceAllocationConfiguration] {
+        typealias Configuration = ResourceV1.DeviceAllocationConfiguration
+        var (names, classNames) = (Set<String>(), Set<String>())
+        let chosen = options.filter { names.insert($0.name).inserted }
+        var all: [Configuration] = []
+        for className in chosen.map(\.className) where classNames.insert(className).inserted {
+            all += (self.classes[className]?.spec.config ?? []).map { config in
                 Configuration {
                     $0.source = "FromClass"
-                    $0.requests = [request.spec.name]
+                    $0.requests = chosen.filter { $0.className == className }.map(\.name)
                     $0.deviceConfiguration = config.deviceConfiguration
                 }
             }
         }
-        allocation.devices.config += claim.spec.devices.config.map { config in
+        names.formUnion(claim.spec.devices.requests.map(\.name))
+        let own = claim.spec.devices.config.filter { $0.requests.isEmpty || !names.isDisjoint(with: $0.requests) }
+        all += own.map { config in
             Configuration {
                 $0.source = "FromClaim"
                 $0.requests = config.requests
                 $0.deviceConfiguration = config.deviceConfiguration
             }
         }
-        allocation.nodeSelector = Self.nodes(reaching: choices.flatMap(\.1).map(\.slice))
-        return allocation
+        return all
     }
 
-    /// The nodes that reach the devices of all these slices; nil for every node.
-    private static func nodes(reaching slices: [ResourceV1beta1.ResourceSliceSpec]) -> CoreV1.NodeSelector? {
+    /// The nodes that can use all these devices, which were chosen for `node`; nil for every node.
+    private static func nodes(reaching devices: [PublishedDevice], from node: String) -> CoreV1.NodeSelector? {
         var term = CoreV1.NodeSelectorTerm()
-        if let node = slices.lazy.map(\.nodeName).first(where: { !$0.isEmpty }) {
+        if devices.contains(where: { $0.reach.nodeName != nil || $0.spec.bindsToNode == true }) {
             term.matchFields = [
                 CoreV1.NodeSelectorRequirement { ($0.key, $0.operator, $0.values) = ("metadata.name", .in, [node]) }
             ]
         } else {
-            for other in slices.flatMap({ $0.nodeSelector?.nodeSelectorTerms ?? [] }) {
+            for other in devices.flatMap({ $0.reach.selector?.nodeSelectorTerms ?? [] }) {
                 term.matchExpressions += other.matchExpressions.filter { !term.matchExpressions.contains($0) }
                 term.matchFields += other.matchFields.filter { !term.matchFields.contains($0) }
             }

@@ -38,10 +38,7 @@ struct ExtenderSettings: Sendable {
         }
         self.url = url
         self.tls = url.isSecure ? try Self.tls(field, readFile: readFile) : nil
-        let timeout = try field["httpTimeout"].read("must be a duration, such as 5s") {
-            $0.string.flatMap(DurationText.decode)
-        }
-        self.timeout = timeout.flatMap { $0 > 0 ? .nanoseconds($0) : nil } ?? .seconds(5)
+        self.timeout = try field["httpTimeout"].duration().flatMap { $0 > .zero ? $0 : nil } ?? .seconds(5)
         self.filterVerb = try field["filterVerb"].string() ?? ""
         self.prioritizeVerb = try field["prioritizeVerb"].string() ?? ""
         self.preemptVerb = try field["preemptVerb"].string() ?? ""

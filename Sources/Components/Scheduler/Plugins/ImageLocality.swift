@@ -9,11 +9,14 @@ enum ImageLocalityScore: Score {
 
     static func scores(of nodes: [NodeSlot], _ input: PluginInput) -> [Int]? {
         let spec = input.pod.pod.spec
-        let names = (spec.initContainers + spec.containers).map { Self.tagged($0.image) }
+        guard !input.cluster.images.isEmpty else { return nil }
+        let containers = (spec.initContainers + spec.containers).map(\.image)
+        let names = (containers + spec.volumes.compactMap { $0.volumeSource.image?.reference }).map(Self.tagged)
         let images = names.compactMap { input.cluster.images[$0] }
         guard !images.isEmpty else { return nil }
-        let (nodeCount, bytesMax) = (Double(input.cluster.order.count), Self.bytesMaxPerContainer * Double(names.count))
-        let scores = input.cluster.memo(.imageLocality(names)) { node in
+        let nodeCount = Double(input.cluster.order.count)
+        let bytesMax = Self.bytesMaxPerContainer * Double(max(1, containers.count))
+        let scores = input.cluster.memo(.imageLocality(names, containers: containers.count)) { node in
             let bytes = images.filter { $0.nodes.contains(node.slot) }
                 .reduce(0) { $0 + (Double($1.sizeBytes) * Double($1.nodes.count) / nodeCount).rounded(.down) }
             let bounded = min(max(bytes, Self.bytesMin), bytesMax)

@@ -24,7 +24,12 @@ struct ResourceFitFilter: Filter {
             return node.hasRoomForPod && node.has(wanted, of: .cpu) && node.has(wanted, of: .memory)
                 && node.has(wanted, of: .storage)
         }
-        for (name, amount) in self.extended { nodes.keep { self.cluster.nodes[$0].has(amount, of: name) } }
+        for (name, amount) in self.extended { nodes.keep { self.fits(amount, of: name, on: self.cluster.nodes[$0]) } }
+    }
+
+    /// A resource that a DeviceClass provides on the node is left to DynamicResources.
+    private func fits(_ amount: Int64, of name: String, on node: NodeState) -> Bool {
+        node.has(amount, of: name) || self.cluster.devices.classes.name(backing: name, on: node) != nil
     }
 
     func rejection(of node: NodeState) -> Rejection {
@@ -34,8 +39,15 @@ struct ResourceFitFilter: Filter {
         if !resources.has(self.requests, of: .memory) { lacking |= 4 }
         if !resources.has(self.requests, of: .storage) { lacking |= 8 }
         var reasons = Self.reasons[lacking]
-        for (name, amount) in self.extended where !node.has(amount, of: name) { reasons.append("Insufficient \(name)") }
-        return Rejection(reasons, isFinal: false)
+        let empty = NodeResources(allocatable: resources.allocatable)
+        var isTooSmall =
+            !empty.has(self.requests, of: .cpu) || !empty.has(self.requests, of: .memory)
+            || !empty.has(self.requests, of: .storage)
+        for (name, amount) in self.extended where !self.fits(amount, of: name, on: node) {
+            reasons.append("Insufficient \(name)")
+            if amount > node.extendedAllocatable[name] ?? 0 { isTooSmall = true }
+        }
+        return Rejection(reasons, isFinal: isTooSmall)
     }
 }
 
@@ -59,7 +71,7 @@ enum ResourceFitScore: Score {
         let strategy = input.profile.fitStrategy
         var sums = [(scores: Int, weights: Int)](repeating: (0, 0), count: nodes.count)
         for (resource, weight) in input.profile.fitResources {
-            input.forEachUse(of: resource, on: nodes, asScored: true) { place, used, allocatable in
+            input.forEachUse(of: resource, on: nodes, asScored: true) { place, _, used, allocatable in
                 let score: Int
                 switch strategy {
                 case .leastAllocated: score = Self.percent(max(0, allocatable - used), of: allocatable)
@@ -76,39 +88,57 @@ enum ResourceFitScore: Score {
     }
 }
 
-/// NodeResourcesBalancedAllocation: prefers nodes whose resources would be used evenly.
+/// NodeResourcesBalancedAllocation: prefers nodes whose resources would be used more evenly with the pod than without.
 enum BalancedAllocationScore: Score {
+    /// Welford's running variance of the used fractions of a node's resources, which is exactly 0 for equal ones.
+    private struct Spread {
+        private var count = 0.0
+        private var mean = 0.0
+        private var squares = 0.0
+
+        @inline(__always) mutating func add(_ fraction: Double) {
+            let distance = fraction - self.mean
+            self.count += 1
+            self.mean += distance / self.count
+            self.squares += distance * (fraction - self.mean)
+        }
+
+        /// 100 for equal fractions, and 50 at least.
+        var balance: Int { self.squares > 0 ? Int((1 - (self.squares / self.count).squareRoot()) * 100) : 100 }
+    }
+
     static func scores(of nodes: [NodeSlot], _ input: PluginInput) -> [Int]? {
-        // Welford's running variance, which is exactly 0 for equal fractions.
-        var spreads = [(count: Double, mean: Double, squares: Double)](repeating: (0, 0, 0), count: nodes.count)
+        var spreads = [(before: Spread, after: Spread)](repeating: (Spread(), Spread()), count: nodes.count)
         for resource in input.profile.balancedResources {
-            input.forEachUse(of: resource, on: nodes, asScored: false) { place, used, allocatable in
-                let (fraction, old) = (min(1, used / allocatable), spreads[place])
-                let mean = old.mean + (fraction - old.mean) / (old.count + 1)
-                spreads[place] = (old.count + 1, mean, old.squares + (fraction - old.mean) * (fraction - mean))
+            input.forEachUse(of: resource, on: nodes, asScored: false) { place, before, after, allocatable in
+                spreads[place].before.add(min(1, before / allocatable))
+                spreads[place].after.add(min(1, after / allocatable))
             }
         }
-        return spreads.map { $0.squares > 0 ? Int((1 - ($0.squares / $0.count).squareRoot()) * 100) : 100 }
+        return spreads.map { 50 + (50 + $0.after.balance - $0.before.balance) / 2 }
     }
 }
 
 extension PluginInput {
-    /// Calls `body` for each node that has a resource, with its place in `nodes`, what would be used with the pod
-    /// there, and what is allocatable. An extended resource counts only for pods that request it.
+    /// Calls `body` for each node that has a resource, with its place in `nodes`, what is used without and with the
+    /// pod, and what is allocatable. An extended resource counts only for pods that request it.
     /// - Parameter asScored: containers without requests count with the default ones.
     @inline(__always) fileprivate func forEachUse(
         of name: String,
         on nodes: [NodeSlot],
         asScored: Bool,
-        _ body: (_ place: Int, _ used: Double, _ allocatable: Double) -> Void
+        _ body: (_ place: Int, _ before: Double, _ after: Double, _ allocatable: Double) -> Void
     ) {
         let demand = self.pod.demand
         guard let resource = StandardResource(rawValue: name) else {
             guard let wanted = demand.requests.extended[name], wanted > 0 else { return }
             for (place, slot) in nodes.enumerated() {
                 let node = self.cluster.nodes[slot]
-                guard let allocatable = node.extendedAllocatable[name], allocatable > 0 else { continue }
-                body(place, Double(max(0, (node.extendedRequested[name] ?? 0) &+ wanted)), Double(allocatable))
+                let (used, allocatable) =
+                    self.cluster.devices.use(of: name, on: node)
+                    ?? (node.extendedRequested[name] ?? 0, node.extendedAllocatable[name] ?? 0)
+                guard allocatable > 0 else { continue }
+                body(place, Double(max(0, used)), Double(max(0, used &+ wanted)), Double(allocatable))
             }
             return
         }
@@ -117,8 +147,8 @@ extension PluginInput {
         for place in nodes.indices {
             let node = resources[nodes[place]]
             guard node.allocatable[resource] > 0 else { continue }
-            let used = (asScored ? node.scoredRequests : node.requested)[resource] &+ wanted
-            body(place, Double(max(0, used)), Double(node.allocatable[resource]))
+            let used = (asScored ? node.scoredRequests : node.requested)[resource]
+            body(place, Double(max(0, used)), Double(max(0, used &+ wanted)), Double(node.allocatable[resource]))
         }
     }
 }

@@ -19,6 +19,7 @@ enum SchedulerPlugin: String, CaseIterable, Sendable {
     case balancedAllocation = "NodeResourcesBalancedAllocation"
     case imageLocality = "ImageLocality"
     case defaultBinder = "DefaultBinder"
+    case nodeDeclaredFeatures = "NodeDeclaredFeatures"
 
     /// The plugin's filter. NodeName has none: a pod that names its node is not scheduled.
     var filter: (any Filter.Type)? {
@@ -35,6 +36,7 @@ enum SchedulerPlugin: String, CaseIterable, Sendable {
         case .podTopologySpread: TopologySpreadFilter.self
         case .interPodAffinity: PodAffinityFilter.self
         case .dynamicResources: DynamicResourcesFilter.self
+        case .nodeDeclaredFeatures: DeclaredFeaturesFilter.self
         case .schedulingGates, .prioritySort, .nodeName, .defaultPreemption, .balancedAllocation, .imageLocality,
             .defaultBinder:
             nil
@@ -49,10 +51,11 @@ enum SchedulerPlugin: String, CaseIterable, Sendable {
         case .nodeResourcesFit: (ResourceFitScore.self, 1)
         case .podTopologySpread: (TopologySpreadScore.self, 2)
         case .interPodAffinity: (PodAffinityScore.self, 2)
+        case .dynamicResources: (DynamicResourcesScore.self, 2)
         case .balancedAllocation: (BalancedAllocationScore.self, 1)
         case .imageLocality: (ImageLocalityScore.self, 1)
         case .schedulingGates, .prioritySort, .nodeUnschedulable, .nodeName, .nodePorts, .volumeRestrictions,
-            .nodeVolumeLimits, .volumeBinding, .volumeZone, .dynamicResources, .defaultPreemption, .defaultBinder:
+            .nodeVolumeLimits, .volumeBinding, .volumeZone, .defaultPreemption, .defaultBinder, .nodeDeclaredFeatures:
             nil
         }
     }
@@ -63,6 +66,8 @@ struct PluginInput {
     let pod: ScheduledPod
     let cluster: ClusterState
     let profile: SchedulingProfile
+    /// DynamicResources' filter, with the devices that it has found on each node; nil if the pod needs none.
+    var claimFilter: DynamicResourcesFilter?
 }
 
 /// The PreFilter and Filter extension points. A filter reads the cluster as it is at each call, so that it also

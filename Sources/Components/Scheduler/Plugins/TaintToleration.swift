@@ -22,21 +22,16 @@ struct UnschedulableFilter: Filter {
 
 /// TaintToleration: rules out nodes with taints that the pod does not tolerate.
 struct TaintFilter: Filter {
-    private let tolerations: [CoreV1.Toleration]
     private let tolerated: NodeMemo
 
     init?(_ input: PluginInput) {
         let tolerations = input.pod.pod.spec.tolerations
-        self.tolerations = tolerations
         self.tolerated = input.cluster.memo(.tolerated(tolerations)) { $0.untoleratedTaint(tolerations) == nil ? 1 : 0 }
     }
 
     func removeInfeasible(from nodes: inout [NodeSlot]) { self.tolerated.removeRefusing(from: &nodes) }
 
-    func rejection(of node: NodeState) -> Rejection {
-        let taint = node.untoleratedTaint(self.tolerations) ?? CoreV1.Taint()
-        return Rejection("node(s) had untolerated taint {\(taint.key): \(taint.value)}", isFinal: true)
-    }
+    func rejection(of node: NodeState) -> Rejection { Rejection("node(s) had untolerated taint(s)", isFinal: true) }
 }
 
 /// TaintToleration: prefers nodes with fewer PreferNoSchedule taints that the pod does not tolerate.

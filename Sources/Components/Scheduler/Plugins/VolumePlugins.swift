@@ -26,7 +26,9 @@ struct VolumeRestrictionsFilter: Filter {
     }
 
     func rejection(of node: NodeState) -> Rejection {
-        let exclusive = "node has pod using PersistentVolumeClaim with the same name and ReadWriteOncePod access mode"
+        let exclusive =
+            "node(s) unavailable due to PersistentVolumeClaim with ReadWriteOncePod access mode "
+            + "already in-use by another pod"
         return Rejection(self.hasDiskInUse(node) ? "node(s) had no available disk" : exclusive, isFinal: false)
     }
 
@@ -97,7 +99,7 @@ struct VolumeBindingFilter: Filter {
     func rejection(of node: NodeState) -> Rejection {
         var reasons: [String] = []
         if self.reachable.contains(where: { $0[node.slot] == 0 }) {
-            reasons.append("node(s) had volume node affinity conflict")
+            reasons.append("node(s) didn't match PersistentVolume's node affinity")
         }
         if case .failure(let rejection) = self.volumes.bindings(on: node) { reasons += rejection.reasons }
         if self.volumes.bound.contains(nil) {

@@ -4,7 +4,7 @@ internal import KubernetesAPI
 /// A node on which a pod finds room once others have gone.
 struct PreemptionCandidate: Sendable {
     var node: String
-    /// The pods to evict, the most important first; never empty.
+    /// The pods to evict, the most important first.
     var victims: [ScheduledPod]
     /// The number of victims whose eviction violates a PodDisruptionBudget.
     var violations: Int

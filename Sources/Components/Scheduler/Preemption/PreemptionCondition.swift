@@ -18,6 +18,7 @@ enum PreemptionCondition {
         let condition = CoreV1.PodCondition {
             $0.type = .disruptionTarget
             $0.status = .true
+            $0.observedGeneration = victim.metadata.generation
             $0.reason = self.reason
             $0.message = "\(schedulerName): preempting to accommodate a higher priority pod"
             $0.lastTransitionTime = MetaV1.Time(now)

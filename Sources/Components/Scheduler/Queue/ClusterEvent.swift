@@ -4,7 +4,7 @@ internal import Wire
 
 /// A change of the cluster that may make unschedulable pods schedulable, with its queueing hints (KEP-4247).
 enum ClusterEvent {
-    /// A node was added, or its labels, taints or resources have changed.
+    /// A node was added, or its labels, taints, resources or declared features have changed.
     case node(NodeState)
     /// A topology domain, a namespace's labels or a workload's selector may be gone or new.
     case topology
@@ -14,10 +14,12 @@ enum ClusterEvent {
     case podPlaced(ScheduledPod)
     /// A claim, a volume or another storage object has changed.
     case storage
-    /// Devices are new or free again, or a DeviceClass has changed.
+    /// Devices are new or free again.
     case devices
-    /// A ResourceClaim has changed.
-    case resourceClaim(ObjectKey)
+    /// A DeviceClass has changed.
+    case deviceClass
+    /// A ResourceClaim has changed. `owner` is the pod for whose extended resources it was made.
+    case resourceClaim(ObjectKey, owner: ObjectKey? = nil)
 
     /// True if the plugin may now decide otherwise about some pod.
     func concerns(_ plugin: SchedulerPlugin) -> Bool {
@@ -26,6 +28,7 @@ enum ClusterEvent {
         case (.storage, .volumeRestrictions), (.storage, .nodeVolumeLimits): true
         case (.storage, .volumeBinding), (.storage, .volumeZone): true
         case (.storage, _): false
+        case (.deviceClass, _): plugin == .dynamicResources || plugin == .nodeResourcesFit
         case (.devices, _), (.resourceClaim, _): plugin == .dynamicResources
         case (_, .podTopologySpread), (_, .interPodAffinity), (.podGone, .nodeResourcesFit): true
         case (.podGone(let gone), .nodePorts): !gone.demand.hostPorts.isEmpty
@@ -55,7 +58,9 @@ enum ClusterEvent {
         case (.node(let node), .nodeAffinity): return NodeSelection(pod.pod.spec)?.selects(node) != false
         case (.node(let node), .taintToleration): return node.untoleratedTaint(pod.pod.spec.tolerations) == nil
         case (.node(let node), .nodeUnschedulable): return !node.isUnschedulable
-        case (.resourceClaim(let claim), _):
+        case (.deviceClass, .nodeResourcesFit): return !pod.demand.requests.extended.isEmpty
+        case (.resourceClaim(let claim, let owner), _):
+            if owner == pod.key { return true }
             return claim.namespace == pod.key.namespace && ResourceClaims.names(of: pod.pod).contains(claim.name)
         default: return true
         }

@@ -7,7 +7,8 @@ internal import KubernetesClient
 ///
 /// Active pods are decided about in order of priority, then of their time in the queue. A pod that found no node waits
 /// until something happens that may help it, five minutes at most, and then at least until its back-off is over: 1 s
-/// after the first failure, 10 s after many.
+/// after the first failure, 10 s after many. While no pod is active, it need not wait for that (KEP-5142), unless its
+/// last attempt was already such an early one: else a busy cluster would have its hopeless pods tried without pause.
 struct SchedulingQueue {
     static let unschedulableMax = Duration.seconds(300)
 
@@ -41,6 +42,10 @@ struct SchedulingQueue {
         var attempt: Attempt
         /// The time of its arrival, or of its last failed attempt.
         var added: Instant
+        /// The attempts that found no node, and the errors since the last of those. Either sets the back-off.
+        var rejections = 0
+        var errors = 0
+        var maySkipBackoff = true
         /// The number of the entry's current ticket in a heap; other tickets for its key are stale.
         var ticket = 0
     }
@@ -61,6 +66,8 @@ struct SchedulingQueue {
     private var active = Heap<Ticket>()
     /// Pods that become active at a time.
     private var timed = Heap<Ticket>()
+    /// The pods in their back-off that are tried when no other is active.
+    private var early = Heap<Ticket>()
     /// The unschedulable pods by the plugins that rejected them, so that an event looks only at those it may help.
     private var rejected: [Set<SchedulerPlugin>: Set<ObjectKey>] = [:]
     private var ticketCount = 0
@@ -88,6 +95,16 @@ struct SchedulingQueue {
             }
         }
         return [("active", active), ("backoff", backoff), ("unschedulable", unschedulable)]
+    }
+
+    /// The number of unschedulable pods, by the name of a plugin that rejected them and then by profile.
+    var rejectedCounts: [String: [String: Int]] {
+        var counts: [String: [String: Int]] = [:]
+        for entry in self.entries.values {
+            guard case .unschedulable(let plugins) = entry.place else { continue }
+            for plugin in plugins { counts[plugin.rawValue, default: [:]][entry.pod.profileName, default: 0] += 1 }
+        }
+        return counts
     }
 
     /// Adds or updates an unscheduled pod. Most status changes do not trigger a new attempt.
@@ -121,8 +138,10 @@ struct SchedulingQueue {
             self.timed.removeMin()
             if let entry { self.move(entry, to: .active) }
         }
-        while let ticket = self.active.popMin() {
+        while let ticket = self.early.min, self.entry(of: ticket) == nil { self.early.removeMin() }
+        while let ticket = self.active.popMin() ?? self.early.popMin() {
             guard var entry = self.entry(of: ticket) else { continue }
+            entry.maySkipBackoff = if case .active = entry.place { true } else { false }
             entry.attempt.number += 1
             entry.attempt.began = now
             self.attemptCount += 1
@@ -133,10 +152,19 @@ struct SchedulingQueue {
     }
 
     /// Records that the pod in flight is unschedulable.
-    /// - Parameter plugins: the plugins that rejected nodes; empty if any event may help.
-    mutating func unschedulable(_ key: ObjectKey, plugins: Set<SchedulerPlugin>, now: Instant) {
+    /// - Parameters:
+    ///   - plugins: the plugins that rejected nodes; empty if any event may help.
+    ///   - hasPreempted: the back-off is kept, so that the watch tells of the victims before the next attempt.
+    mutating func unschedulable(
+        _ key: ObjectKey,
+        plugins: Set<SchedulerPlugin>,
+        hasPreempted: Bool = false,
+        now: Instant
+    ) {
         guard var entry = self.entries[key], case .inFlight(let events) = entry.place else { return }
         entry.added = now
+        (entry.rejections, entry.errors) = (entry.rejections + 1, 0)
+        if hasPreempted { entry.maySkipBackoff = false }
         self.move(entry, to: events == self.eventCount ? .unschedulable(plugins: plugins) : .backoff)
     }
 
@@ -144,6 +172,7 @@ struct SchedulingQueue {
     mutating func failed(_ key: ObjectKey, now: Instant) {
         guard var entry = self.entries[key] else { return }
         entry.added = now
+        entry.errors += 1
         self.move(entry, to: .backoff)
     }
 
@@ -178,8 +207,14 @@ struct SchedulingQueue {
             ticket.rank = -Int64(entry.pod.priority)
             return self.active.insert(ticket)
         case .backoff:
-            let doubled = self.backoff.lowerBound * (1 << min(max(0, entry.attempt.number - 1), 30))
+            let failures = entry.errors > 0 ? entry.errors : entry.rejections
+            let doubled = self.backoff.lowerBound * (1 << min(max(0, failures - 1), 30))
             ticket.time = entry.added + min(doubled, self.backoff.upperBound)
+            if entry.maySkipBackoff, case .unschedulable(let plugins) = old.place, !plugins.isEmpty {
+                var early = ticket
+                early.rank = -Int64(entry.pod.priority)
+                self.early.insert(early)
+            }
         case .unschedulable(let plugins):
             self.rejected[plugins, default: []].insert(ticket.key)
             ticket.time = entry.added + Self.unschedulableMax

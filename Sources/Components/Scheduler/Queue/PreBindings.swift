@@ -2,15 +2,20 @@ internal import Core
 internal import HeapModule
 internal import KubernetesClient
 
-/// The assumed pods whose claims are being bound or provisioned, and that are bound to their nodes after that.
+/// The assumed pods that wait for their volumes or their devices, and that are bound to their nodes after that.
 struct PreBindings {
     struct Entry {
         let pod: ScheduledPod
         let node: String
-        let plans: [ClaimPlan]
+        var plans: [ClaimPlan] = []
         /// True if the pod has further PVCs, for which it is scheduled again after these.
-        let isPartial: Bool
+        var isPartial = false
+        /// The ResourceClaims with binding conditions; empty while the pod waits for its volumes.
+        var resourceClaims: [ObjectKey] = []
         let deadline: Instant
+
+        /// The claims of either kind. If two of different kinds share a name, that only costs a needless check.
+        var claims: [ObjectKey] { self.plans.map(\.key) + self.resourceClaims }
     }
 
     private struct Deadline: Comparable {
@@ -26,16 +31,16 @@ struct PreBindings {
 
     mutating func add(_ entry: Entry) {
         self.entries[entry.pod.key] = entry
-        for plan in entry.plans { self.podsOfClaims[plan.key, default: []].insert(entry.pod.key) }
+        for claim in entry.claims { self.podsOfClaims[claim, default: []].insert(entry.pod.key) }
         self.deadlines.insert(Deadline(time: entry.deadline, pod: entry.pod.key))
     }
 
     @discardableResult
     mutating func remove(_ pod: ObjectKey) -> Entry? {
         guard !self.entries.isEmpty, let entry = self.entries.removeValue(forKey: pod) else { return nil }
-        for plan in entry.plans {
-            self.podsOfClaims[plan.key]?.remove(pod)
-            if self.podsOfClaims[plan.key]?.isEmpty == true { self.podsOfClaims[plan.key] = nil }
+        for claim in entry.claims {
+            self.podsOfClaims[claim]?.remove(pod)
+            if self.podsOfClaims[claim]?.isEmpty == true { self.podsOfClaims[claim] = nil }
         }
         while let first = self.deadlines.min, self.entries[first.pod]?.deadline != first.time {
             self.deadlines.removeMin()

@@ -1,0 +1,31 @@
+internal import APIRules
+internal import KubernetesAPI
+internal import Wire
+
+/// The compiled CEL selectors of a DeviceClass or of a request.
+struct DeviceSelection {
+    private let selectors: [(expression: String, program: Result<DeviceSelectorProgram, DeviceSelectorProgram.Fault>)]
+    private let owner: String
+
+    /// - Parameter owner: the kind and name of the object, for messages.
+    init(_ selectors: [ResourceV1.DeviceSelector], of owner: String) {
+        self.owner = owner
+        self.selectors = selectors.map { selector in
+            let text = selector.cel?.expression ?? ""
+            return (text, Result { () throws(DeviceSelectorProgram.Fault) in try DeviceSelectorProgram(text) })
+        }
+    }
+
+    func selects(_ device: PublishedDevice) throws(AllocationFailure) -> Bool {
+        for (place, selector) in self.selectors.enumerated() {
+            switch selector.program.flatMap({ device.meets($0, expression: selector.expression) }) {
+            case .success(true): continue
+            case .success(false): return false
+            case .failure(let fault):
+                let stage = if case .failure = selector.program { "compile" } else { "runtime" }
+                throw .error("\(self.owner): selector #\(place): CEL \(stage) error: \(fault.text)")
+            }
+        }
+        return true
+    }
+}
