@@ -45,7 +45,14 @@ struct StoredVersionsTests {
             "validatingadmissionpolicies/old",
             self.stored(policy, as: "admissionregistration.k8s.io/v1beta1", #"{"metadata":{"name":"old"}}"#)
         )
+        let gold = #"{"metadata":{"name":"old","uid":"1"},"driverName":"d.io","parameters":{"iops":"5"}}"#
+        try await self.put(
+            "volumeattributesclasses/old",
+            self.stored(StorageV1.VolumeAttributesClass.schema, as: "storage.k8s.io/v1beta1", gold)
+        )
         try await TestServer.run(store: self.store) { server in
+            let attributes = try await server.send("GET", "/apis/storage.k8s.io/v1/volumeattributesclasses/old")
+            #expect(attributes["apiVersion"] == "storage.k8s.io/v1" && attributes["driverName"] == "d.io")
             let found = try await server.send("GET", "/apis/\(Self.flow)/v1/prioritylevelconfigurations/old")
             #expect(found["spec"]?["limited"]?["nominalConcurrencyShares"] == 0)
             #expect(found["metadata"]?["name"] == "old" && found["metadata"]?["annotations"] == nil)
@@ -55,6 +62,29 @@ struct StoredVersionsTests {
             let path = "/apis/admissionregistration.k8s.io/v1/validatingadmissionpolicies/old"
             let binary = try await server.send("GET", path, headers: ["accept": "application/vnd.kubernetes.protobuf"])
             #expect(try ObjectEnvelope(binary.bytes).apiVersion == "admissionregistration.k8s.io/v1")
+        }
+    }
+
+    @Test(arguments: [("", "v1"), ("DynamicResourceAllocation=true", "v1beta1")])
+    func claimsStayInTheBetaVersionWhileItIsServed(gates: String, version: String) async throws {
+        let claim = """
+            {"metadata":{"name":"old","namespace":"default","uid":"1"},
+             "spec":{"devices":{"requests":[{"name":"r","deviceClassName":"c","allocationMode":"All"}]}}}
+            """
+        let (key, features) = ("resourceclaims/default/old", try FeatureGates(parsing: gates))
+        try await self.put(key, self.stored(ResourceV1beta1.ResourceClaim.schema, as: "resource.k8s.io/v1beta1", claim))
+        try await TestServer.run(store: self.store) {
+            $0.features = features
+        } _: { server in
+            let (path, patch) = ("namespaces/default/resourceclaims/old", #"{"metadata":{"labels":{"a":"b"}}}"#)
+            let headers: HTTPHeaders = ["content-type": "application/merge-patch+json"]
+            let stable = try await server.send("PATCH", "/apis/resource.k8s.io/v1/\(path)", patch, headers: headers)
+            #expect(stable["spec"]?["devices"]?["requests"]?.array?.first?["exactly"]?["deviceClassName"] == "c")
+            let beta = try await server.send("GET", "/apis/resource.k8s.io/v1beta1/\(path)")
+            let name = beta["spec"]?["devices"]?["requests"]?.array?.first?["deviceClassName"]?.string
+            #expect(name == (gates.isEmpty ? nil : "c"))
+            let bytes = try await self.store.get(Array("/registry/\(key)".utf8), revision: 0).value?.value
+            #expect(try ObjectEnvelope(bytes ?? []).apiVersion == "resource.k8s.io/\(version)")
         }
     }
 
@@ -68,9 +98,9 @@ struct StoredVersionsTests {
         let spec = field(1, Array("gpu.example".utf8)) + field(6, field(1, Array("a".utf8)) + field(2, capacity))
         let bytes = ObjectEnvelope(apiVersion: "resource.k8s.io/v1alpha3", kind: "ResourceSlice", raw: field(2, spec))
             .bytes()
-        let schema = ResourceV1beta1.ResourceSlice.schema
+        let schema = ResourceV1.ResourceSlice.schema
         let wanted = """
-            {"spec":{"driver":"gpu.example","devices":[{"name":"a","basic":{"capacity":{"memory":{"value":"80Gi"}}}}]}}
+            {"spec":{"driver":"gpu.example","devices":[{"name":"a","capacity":{"memory":{"value":"80Gi"}}}]}}
             """
         let found = try StoredVersions.decode(bytes, in: #require(StoredEnvelope(bytes)), as: schema)
         #expect(try found.protobuf() == Message(schema, json: Array(wanted.utf8)).protobuf())
@@ -85,7 +115,7 @@ struct StoredVersionsTests {
         try await self.put("resourceclaims/n/new", self.stored(claim, as: "resource.k8s.io/v1alpha3", named))
         try await self.put("resourceclaims/n/old", self.stored(claim, as: "resource.k8s.io/v1alpha2", named))
         try await self.put("secrets/n/a", Array("k8s:enc:aescbc:v1:lost:bytes".utf8))
-        try await self.put("servicecidrs/kubernetes", [])
+        try await self.put("leasecandidates/a", [])
         try await self.put("masterleases/192.0.2.1", [])
         try await self.put("ranges/serviceips", self.stored(CoreV1.RangeAllocation.schema, as: "v1", #"{"range":"r"}"#))
         try await self.put("a.example/gadgets/n/a", Array(named.utf8))
@@ -104,8 +134,8 @@ struct StoredVersionsTests {
             "customresourcedefinitions.apiextensions.k8s.io": 1,
         ]
         #expect(survey.counts == counts)
-        #expect(survey.unserved == ["servicecidrs": 1, "a.example/gone": 1])
-        #expect(survey.gates == ["resourceclaims.resource.k8s.io": .dynamicResourceAllocation])
+        #expect(survey.unserved == ["leasecandidates": 1, "a.example/gone": 1])
+        #expect(survey.gates.isEmpty)
         #expect(survey.ranges == ["serviceips": "r"])
         #expect(keys(survey.undecodable) == ["/registry/resourceclaims/n/old"])
         #expect(keys(survey.undecryptable) == ["/registry/secrets/n/a"])

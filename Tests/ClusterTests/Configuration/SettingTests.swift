@@ -284,4 +284,16 @@ struct SettingTests {
             ]
         )
     }
+
+    @Test func fieldsForKubeadmsOwnChecksAreIgnored() throws {
+        let yaml = """
+            apiVersion: kubeadm.k8s.io/v1beta4
+            kind: ClusterConfiguration
+            etcd: {external: {endpoints: ["http://a:2379"], httpEndpoints: ["http://a:2382"]}}
+            featureGates: {NodeLocalCRISocket: true}
+            """
+        let file = try KubeadmConfiguration(yaml: Array(yaml.utf8), for: .initialization)
+        #expect(file.flags == ["--etcd-servers": "http://a:2379"])
+        #expect(file.ignored.count == 2 && file.refused.isEmpty)
+    }
 }

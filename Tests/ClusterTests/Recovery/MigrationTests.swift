@@ -133,7 +133,7 @@ struct MigrationTests {
                 """,
                 "dry run": """
                 Found a k3s cluster with 5 objects:
-                /registry/servicecidrs (1) are kept
+                /registry/leasecandidates (1) are kept
                 /registry/configmaps/default/broken:
                 Nothing was changed.
                 """,

@@ -164,11 +164,11 @@ package struct KubeadmConfiguration: Equatable {
         "nodeRegistration.kubeletExtraArgs.": .kubelet,
     ]
 
-    /// The prefixes of the fields that are safe to ignore: they concern kubeadm's own images, pods and timeouts.
+    /// The prefixes of fields that are safe to ignore: they concern kubeadm's own images, pods, timeouts and checks.
     private static let harmless = [
         "kubernetesVersion", "imageRepository", "clusterName", "timeouts.", "dns.image", "etcd.local.image",
         "apiServer.timeoutForControlPlane", "nodeRegistration.imagePull", "bootstrapTokens[0].description",
-        "discovery.timeout",
+        "etcd.external.httpEndpoints", "featureGates.NodeLocalCRISocket", "discovery.timeout",
         "discovery.tlsBootstrapToken", "discovery.bootstrapToken.unsafeSkipCAVerification",
     ]
 

@@ -99,7 +99,7 @@ struct MigrationReport {
         }
         if !self.survey.partlyKnown.isEmpty {
             remarks.append(
-                "These objects have fields that Kubernetes 1.32 does not know, and lose them at their next update:"
+                "These objects have fields that Kubernetes 1.36 does not know, and lose them at their next update:"
                     + Self.list(self.survey.partlyKnown)
             )
         }

@@ -32,7 +32,7 @@ object ConfigMap kube-system kube-root-ca.crt ",\"data\":{\"ca.crt\":\"$(awk '{ 
     object Secret default password ',"data":{"a":"c3dvcmRmaXNo"}' | openssl enc -aes-256-cbc -K "$(hex $key)" -iv "$(hex $iv)"
 } | put secrets/default/password
 printf nonsense | put configmaps/default/broken
-printf unknown | put servicecidrs/kubernetes
+printf unknown | put leasecandidates/kubernetes
 ask snapshot save snapshot.db >/dev/null 2>&1; kill $etcd; wait $etcd 2>/dev/null
 python3 -m zipfile -c snapshot.zip snapshot.db
 sums() { find server snapshot.zip -type f -exec sha256sum {} +; }
@@ -46,7 +46,7 @@ cp -r $tls alone; migrate snapshot.db --pki alone | grep -o '/registry/secrets.*
 head -c 500 snapshot.zip > cut.zip; migrate cut.zip --pki $tls | grep -o 'cannot unpack cut.zip'
 migrate snapshot.db --pki $tls --service-cidr 10.50.0.0/16 | grep -o 'leave out --service-cidr'
 echo "== dry run"
-migrate snapshot.zip --pki $tls --dry-run | grep -oE '^Found.*|/registry/servicecidrs.*kept|/registry/.*broken:|^Nothing.*'
+migrate snapshot.zip --pki $tls --dry-run | grep -oE '^Found.*|/registry/leasecandidates.*kept|/registry/.*broken:|^Nothing.*'
 ls -d data state 2>/dev/null
 
 echo "== migrated"
