@@ -11,13 +11,14 @@ struct FeatureGateTests {
         let groups = Set(output["resize"]?.split(whereSeparator: \.isWhitespace).map(String.init) ?? [])
         #expect(groups.isSuperset(of: ["40000", "\(96 << 20)"]), "\(output)")
         #expect(!groups.contains("20000") && !groups.contains("\(64 << 20)"), "\(output)")
-        #expect(output["refused"] == "400m Infeasible\nresource limits cannot be removed", "\(output)")
+        let refusals = "cannot decrease memory limits\n150m \nresource limits cannot be removed"
+        #expect(output["refused"] == refusals, "\(output)")
         #expect(output["api"] == "pods/resize", "\(output)")
     }
 
     @Test(.isolatedMachine) func whatIsUnknownIsRefused() throws {
         let output = try IsolatedMachine.run("echo '== up'; $M up $F --detach --feature-gates=Flying=true; echo $?")
-        #expect(output["up"]?.contains("--feature-gates: feature gate Flying cannot be switched") == true, "\(output)")
+        #expect(output["up"]?.contains("--feature-gates: unrecognized feature gate: Flying") == true, "\(output)")
         #expect(output["up"]?.hasSuffix("\n0") == false, "\(output)")
     }
 }

@@ -24,10 +24,11 @@ struct KubeletFlagsTests {
         clusterDomain: corp.example
         containerRuntimeEndpoint: ""
         cpuManagerReconcilePeriod: 0s
+        crashLoopBackOff: {maxContainerRestartPeriod: 45s}
         evictionHard: {memory.available: 5%, "nodefs.available": 1Gi}
         evictionPressureTransitionPeriod: 0s
         failSwapOn: false
-        featureGates: {ImageVolume: true, Flying: true}
+        featureGates: {HPAScaleToZero: true, Flying: true}
         fileCheckFrequency: 0s
         healthzPort: 0
         imageMinimumGCAge: 0s
@@ -70,8 +71,10 @@ struct KubeletFlagsTests {
         #expect(configuration.healthzPort == nil)
         #expect(configuration.kubeReserved.mapValues(\.description) == ["cpu": "500m", "memory": "1Gi"])
         #expect(configuration.maxPods == 110)
-        #expect(configuration.features == FeatureGates([.imageVolume]))
+        #expect(configuration.features.has(.hpaScaleToZero))
         #expect(configuration.filtersAllCalls)
+        #expect(configuration.crashBackOffMax == .seconds(45))
+        #expect(throws: (any Error).self) { try Self.settings(["--max-container-restart-period=301s"]) }
         #expect(configuration.podProcessesMax == 4096)
         #expect(
             configuration.nodeTaints.map { "\($0.key)=\($0.value):\($0.effect)" } == [
@@ -83,6 +86,25 @@ struct KubeletFlagsTests {
         #expect(configuration.resolvConfPath == "/run/resolv.conf")
         #expect(configuration.access.deniedLifetime == .seconds(10))
         #expect(configuration.access.allowedLifetime == .seconds(300))
+    }
+
+    @Test func isolationAndMergedThresholdsAreTaken() throws {
+        let file = """
+            apiVersion: kubelet.config.k8s.io/v1beta1
+            kind: KubeletConfiguration
+            imagePullCredentialsVerificationPolicy: NeverVerifyAllowlistedImages
+            preloadedImagesVerificationAllowlist: [busybox, "host:5000/*"]
+            userNamespaces: {idsPerPod: 131072}
+            evictionHard: {memory.available: 1Gi}
+            mergeDefaultEvictionSettings: true
+            """
+        let configuration = try Self.settings([], file: file)
+        #expect(configuration.imageVerification == .unlisted && configuration.userIDsPerPod == 131_072)
+        #expect(configuration.unverifiedImages == ["busybox", "host:5000/*"])
+        #expect(configuration.evictionThresholds.count == EvictionThreshold.defaults.count)
+        #expect(configuration.evictionThresholds != EvictionThreshold.defaults)
+        let isUnified = CgroupLayout(try LinuxSystemCalls().mountTable()).isUnified
+        #expect(((try? Self.settings([], file: file + "\nfailCgroupV1: true")) != nil) == isUnified)
     }
 
     @Test func flagsWin() throws {
@@ -126,7 +148,13 @@ struct KubeletFlagsTests {
         ["--register-with-taints", "a b:NoExecute"], ["--cgroup-driver", "docker"],
         ["--enforce-node-allocatable", "pods,system-reserved"], ["--enforce-node-allocatable", "pods,none"],
         ["--enforce-node-allocatable", "pods", "--cgroups-per-qos", "false"], ["--healthz-port", "70000"],
-        ["--max-pods", "-1"], ["--container-log-max-files", "1"],
+        ["--max-pods", "-1"], ["--container-log-max-files", "1"], ["--user-namespaces-ids-per-pod", "70000"],
+        ["--user-namespaces-ids-per-pod", "2147483648"], ["--image-pull-credentials-verification-policy", "Some"],
+        ["--preloaded-images-verification-allowlist", "busybox"],
+        [
+            "--image-pull-credentials-verification-policy=NeverVerifyAllowlistedImages",
+            "--preloaded-images-verification-allowlist=busybox:1",
+        ],
     ]) func whatCannotBeIsRefused(_ arguments: [String]) {
         #expect(throws: (any Error).self) { try Self.settings(arguments) }
     }

@@ -165,15 +165,31 @@ struct ContainerConfigTests {
         pod.spec.containers[0].resources.limits = amounts(example.limits)
         let quality = CoreV1.PodQOSClass.of(pod.spec)
         #expect(quality == example.quality)
-        let resources = ContainerResources.make(pod.spec.containers[0], quality: quality, node: SimulatedPod.node)
+        let resources = ContainerResources.make(pod.spec.containers[0], in: pod, node: SimulatedPod.node)
         #expect(resources.oomScoreAdj == example.oomScoreAdjust)
     }
 
     @Test(arguments: [true, false]) func theOOMKillerEndsAWholeContainerWhereItCan(_ isWhole: Bool) {
         var node = SimulatedPod.node
         node.killsContainersWhole = isWhole
-        let resources = ContainerResources.make(CoreV1.Container(), quality: .bestEffort, node: node)
+        let resources = ContainerResources.make(CoreV1.Container(), in: makePod(), node: node)
         #expect(resources.unified["memory.oom.group"] == (isWhole ? "1" : nil))
+    }
+
+    @Test func theHostNameCanBeQualifiedOrOverridden() {
+        var pod = makePod("c")
+        func builder() -> SandboxConfigBuilder {
+            let configuration = Kubelet.Configuration(nodeName: "n", nodeIPs: ["10.0.0.1"], runtimeSocketPath: "")
+            return SandboxConfigBuilder(pod: pod, configuration: configuration, hostResolver: .init(ofHostAt: ""))
+        }
+        (pod.spec.hostname, pod.spec.subdomain, pod.spec.setHostnameAsFQDN) = ("h", "s", true)
+        #expect(builder().build(attempt: 0).hostname == "h.s.default.svc.cluster.local")
+        pod.spec.hostname = String(repeating: "h", count: 40)
+        #expect(throws: OperationError.self) { try builder().checkHostname() }
+        (pod.spec.hostnameOverride, pod.spec.setHostnameAsFQDN) = ("mail.example", nil)
+        #expect(builder().build(attempt: 0).hostname == "mail.example")
+        let hosts = HostsFile.make(for: pod, ips: ["10.0.0.2"], hostname: "mail.example", clusterDomain: "c")
+        #expect(hosts.hasSuffix("\n10.0.0.2\tmail.example\n"))
     }
 
     @Test func resourcesBecomeSharesAndQuota() {
@@ -181,7 +197,7 @@ struct ContainerConfigTests {
         container.resources.requests["cpu"] = Resource.Quantity(Quantity(milli: 250))
         container.resources.limits["cpu"] = Resource.Quantity(Quantity(milli: 500))
         container.resources.limits["memory"] = Resource.Quantity(Quantity(64 << 20))
-        let resources = ContainerResources.make(container, quality: .burstable, node: SimulatedPod.node)
+        let resources = ContainerResources.make(container, in: makePod(), node: SimulatedPod.node)
         #expect(resources.hugepageLimits.isEmpty)
         #expect(resources.cpuShares == 256)
         #expect(resources.cpuPeriod == 100_000)

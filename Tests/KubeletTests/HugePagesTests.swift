@@ -45,7 +45,7 @@ struct HugePagesTests {
         let container = CoreV1.Container {
             $0.resources.limits["hugepages-2Mi"] = Resource.Quantity(Quantity(4 << 20, format: .binarySI))
         }
-        let resources = ContainerResources.make(container, quality: .burstable, node: SimulatedPod.node)
+        let resources = ContainerResources.make(container, in: makePod(), node: SimulatedPod.node)
         #expect(resources.hugepageLimits.map(\.pageSize) == ["2MB"])
         #expect(resources.hugepageLimits.map(\.limit) == [4 << 20])
     }

@@ -18,8 +18,10 @@ struct PodLifecycleTests {
         #expect(pod.status.qosClass == "BestEffort")
         #expect(
             pod.events.map(\.message) == [
-                "Container image \"busybox\" already present on machine", "Created container: a", "Started container a",
-                "Container image \"busybox\" already present on machine", "Created container: b", "Started container b",
+                "Container image \"busybox\" already present on machine and can be accessed by the pod",
+                "Container created", "Container started",
+                "Container image \"busybox\" already present on machine and can be accessed by the pod",
+                "Container created", "Container started",
             ]
         )
     }

@@ -35,6 +35,7 @@ struct SimulatedPod {
     var sandboxFailures: [String] = []
     /// What the node says to other resources, one answer after the other; none leaves the question open.
     var answers: [PodResize.Admission] = []
+    var resizeFailures: [String] = []
     var volumeFailures: [String] = []
     var probeOutcomes: [String: ProbeOutcome] = [:]
     /// Pre-stop hooks do not end.
@@ -147,7 +148,8 @@ struct SimulatedPod {
             return [.observed(.success(self.runtime))]
         case .mountVolumes:
             if !self.volumeFailures.isEmpty {
-                return [.volumesMounted(.failure(OperationError(self.volumeFailures.removeFirst())))]
+                let text = self.volumeFailures.removeFirst()
+                return [.volumesMounted(.failure(OperationError(text, isAttachmentLimit: text == "node is full")))]
             }
             return self.note("mount", [.volumesMounted(.success(nil))])
         case .unmountVolumes: return self.note("unmount", [.volumesUnmounted(.success(()))])
@@ -169,7 +171,7 @@ struct SimulatedPod {
             return self.note("hook \(name)", self.slowHooks ? [] : [.preStopRan(id: id)])
         case .stopContainer(let id, let name, let grace):
             return self.note("stop \(name) \(DurationText.rounded(grace))", self.stop(id))
-        case .removeContainers(let ids):
+        case .removeContainers(let ids), .resetContainers(let ids):
             self.runtime.remove(containers: Set(ids))
             return self.note("remove \(ids.joined(separator: ","))", [.containersRemoved(ids: ids)])
         case .removeFromRuntime:
@@ -180,10 +182,7 @@ struct SimulatedPod {
             return [.probed(container: name, id: id, kind, outcome)]
         case .admitResize(let pod):
             return self.note("ask", self.answers.isEmpty ? [] : [.resizeAdmission(pod, self.answers.removeFirst())])
-        case .applyResources(let names):
-            let containers = names.compactMap(self.machine.desired.container)
-            let given = Dictionary(uniqueKeysWithValues: containers.map { ($0.name, $0.resources) })
-            return self.note("resize \(names.joined(separator: ","))", [.resourcesApplied(given, .success(()))])
+        case .applyResources(let request): return self.resize(request)
         case .deleteObject: return self.note("delete", [.objectDeleted])
         case .event(let event):
             self.events.append(event)
@@ -200,6 +199,20 @@ struct SimulatedPod {
         self.log.append(line)
         self.timeline.append((self.now, .step(line)))
         return inputs
+    }
+
+    private mutating func resize(_ request: ResizeRequest) -> [PodInput] {
+        var line = "resize \(request.containers.joined(separator: ","))"
+        if !request.loweredMemory.isEmpty { line += " if the memory is free" }
+        guard self.resizeFailures.isEmpty else {
+            let error = OperationError(self.resizeFailures.removeFirst())
+            return self.note(line, [.resourcesApplied([:], .failure(error))])
+        }
+        let desired = self.machine.desired
+        let given = request.containers.compactMap(desired.container).map {
+            ($0.name, ContainerSize($0, in: desired.pod.spec))
+        }
+        return self.note(line, [.resourcesApplied(Dictionary(uniqueKeysWithValues: given), .success(()))])
     }
 
     private func image(of name: String) -> String { self.machine.desired.container(name)?.image ?? "" }

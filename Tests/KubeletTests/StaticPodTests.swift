@@ -32,6 +32,18 @@ struct StaticPodTests {
         #expect(changed.metadata.uid != pod.metadata.uid)
     }
 
+    @Test(arguments: [
+        ("serviceAccountName: a", "serviceaccounts"), ("imagePullSecrets: [{name: a}]", "secrets"),
+        ("volumes: [{name: v, csi: {driver: d}}]", "csidrivers (via CSI volumes)"),
+    ])
+    func referencesToAPIObjectsAreRefused(line: String, resource: String) throws {
+        let text = "\(Self.manifest)\n  \(line)"
+        let error = #expect(throws: OperationError.self) { try Self.pod(text) }
+        #expect(error?.description.hasSuffix("static pods may not reference \(resource)") == true)
+        let gates = FeatureGates(without: [.preventStaticPodAPIReferences])
+        _ = try StaticPodManifest.pod(Array(text.utf8), path: "x", nodeName: "n", now: Self.now, features: gates)
+    }
+
     @Test func mirrorIsNoStaticPod() throws {
         let pod = try Self.pod(Self.manifest)
         let node = CoreV1.Node {

@@ -19,6 +19,7 @@ struct KubeletFixture {
             var gone: Set<String> = []
             var events: [String] = []
             var configMaps: [String: CoreV1.ConfigMap] = [:]
+            var secrets: [String: CoreV1.Secret] = [:]
             /// By the claim that is bound to them.
             var volumes: [String: CoreV1.PersistentVolume] = [:]
             var claims: [String: CoreV1.PersistentVolumeClaim] = [:]
@@ -36,8 +37,11 @@ struct KubeletFixture {
             self.state.withLock { $0.configMaps[name] }
         }
 
-        func secret(_ name: String, namespace: String) async throws -> CoreV1.Secret? { nil }
-        func trustBundles() async throws -> [CertificatesV1alpha1.ClusterTrustBundle] { [] }
+        func secret(_ name: String, namespace: String) async throws -> CoreV1.Secret? {
+            self.state.withLock { $0.secrets[name] }
+        }
+
+        func trustBundles() async throws -> [CertificatesV1beta1.ClusterTrustBundle] { [] }
         func services() -> [CoreV1.Service] { [] }
 
         func runtimeClass(_ name: String) async throws -> NodeV1.RuntimeClass? {
@@ -45,6 +49,8 @@ struct KubeletFixture {
         }
 
         func node(_ name: String) async throws -> CoreV1.Node? { self.state.withLock { $0.nodes[name] } }
+
+        func currentNode(_ name: String) async throws -> CoreV1.Node? { try await self.node(name) }
 
         func csiDriver(_ name: String) async throws -> StorageV1.CSIDriver? {
             self.state.withLock { $0.drivers[name] }
@@ -156,6 +162,7 @@ struct KubeletFixture {
             resources: resources,
             csi: csi,
             cgroups: cgroups,
+            pulls: try PullRecords(configuration),
             users: UserNamespaces(configuration)
         )
         let pressure = NodePressureBoard()

@@ -7,6 +7,7 @@ struct PodLatency {
     var client: KubernetesClient
     var image: String
     var namespace = "default"
+    var resources = CoreV1.ResourceRequirements()
 
     /// Measures pods one at a time; each is deleted before the next is created.
     ///
@@ -93,7 +94,9 @@ struct PodLatency {
     }
 
     private func pod(_ name: String) -> CoreV1.Pod {
-        Self.pod(name, namespace: self.namespace, image: self.image)
+        var pod = Self.pod(name, namespace: self.namespace, image: self.image)
+        pod.spec.containers[0].resources = self.resources
+        return pod
     }
 
     /// A pod of one container.

@@ -62,9 +62,11 @@ package final class Kubelet: Sendable {
             memoryBytes: machine.memoryBytes,
             runtimeName: version.runtimeName
         )
+        node.crashBackOffMax = configuration.crashBackOffMax
         node.features = configuration.features
-        node.killsContainersWhole =
-            try !configuration.killsSingleProcessForMemory && CgroupLayout(LinuxSystemCalls().mountTable()).isUnified
+        node.throttlePaths = MachineFacts.throttlePaths()
+        let isUnified = CgroupLayout(try LinuxSystemCalls().mountTable()).isUnified
+        node.killsContainersWhole = !configuration.killsSingleProcessForMemory && isUnified
         let session = try KubeletSession(
             configuration: configuration,
             client: self.client,

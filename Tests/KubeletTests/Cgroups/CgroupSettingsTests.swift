@@ -108,7 +108,7 @@ struct CgroupSettingsTests {
         #expect(settings.hugePagesBytes == ["1GB": 0, "2MB": 4 << 20])
         let resources = ContainerResources.make(
             pod.spec.containers[0],
-            quality: .guaranteed,
+            in: pod,
             node: SimulatedPod.node,
             enforcesCPULimits: false
         )

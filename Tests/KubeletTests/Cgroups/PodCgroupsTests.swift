@@ -21,6 +21,8 @@ struct PodCgroupsTests {
             self.settings.withLock { $0[group.path(.cgroupfs)] = settings }
         }
 
+        func memoryUsage(of group: CgroupName) async -> Int64? { nil }
+
         func remove(_ group: CgroupName) async throws {
             self.settings.withLock { $0[group.path(.cgroupfs)] = nil }
         }
@@ -73,6 +75,20 @@ struct PodCgroupsTests {
                 }
             ]
         }
+    }
+
+    @Test(arguments: [false, true]) func aPodIsResizedBeforeItsContainersUnlessThatIsRefused(isRefused: Bool)
+        async throws
+    {
+        var pod = makePod("c")
+        pod.spec.containers[0].resources.limits["cpu"] = Resource.Quantity(Quantity(2))
+        let path = "/kubepods/burstable/podu1"
+        self.groups.isBroken.withLock { $0 = isRefused }
+        try await self.make().0.resize(pod) {
+            #expect(self.groups[path]?.cpuQuotaMicroseconds == (isRefused ? nil : 200_000))
+            self.groups.isBroken.withLock { $0 = false }
+        }
+        #expect(self.groups[path]?.cpuQuotaMicroseconds == 200_000)
     }
 
     @Test func groupsOfClassesAreThereBeforePods() async throws {

@@ -1,4 +1,5 @@
 internal import Cluster
+internal import KubernetesAPI
 internal import KubernetesClient
 internal import Linux
 internal import Logging
@@ -112,6 +113,14 @@ struct NodeBench {
             _ = try await latency.measure(count: 2) { _ in }
             let single = try await latency.measure(count: self.pods) { _ in }
             report("pod create to Running, through the API server: \(single.summary)")
+            let resizable = PodLatency(client: client, image: cluster.sampleImage, resources: ResizeLatency.resources)
+            _ = try await resizable.measure(count: 1) { pod in
+                let title = "pod resize, from the API server's answer to the container's cgroup"
+                guard pod.status.containerStatuses.first?.resources != nil else {
+                    return report("\(title): the measured build cannot resize")
+                }
+                report("\(title): \(try await ResizeLatency(client: client).measure(pod, count: self.pods).summary)")
+            }
             let all = try await latency.measureTogether(count: self.together)
             report("\(self.together) pods at once, through the API server: all Running after \(all.millisecondsText)")
             await client.shutdown()

@@ -1,4 +1,5 @@
 package import ArgumentParser
+internal import Core
 package import Kubelet
 internal import KubernetesAPI
 
@@ -20,11 +21,14 @@ package struct KubeletFlags: ParsableArguments {
     @Option(help: "Listen address for --port; by default all of the node's IP families.") var address: String?
     @Option(help: "Apply the RuntimeDefault seccomp profile to containers without one: true or false.")
     var seccompDefault = false
+    @Option(help: "Longest delay before a crashed container is restarted, from 1s to 5m.")
+    var maxContainerRestartPeriod = "5m"
     @OptionGroup(title: "Node") var node: KubeletNodeFlags
     @OptionGroup(title: "Control groups") var cgroups: KubeletCgroupFlags
     /// The flags for certificates, which apply only to a standalone kubelet.
     @OptionGroup(title: "Certificates") package var certificates: KubeletCertificateFlags
     @OptionGroup(title: "Access") var access: KubeletAccessFlags
+    @OptionGroup(title: "Isolation") var isolation: KubeletIsolationFlags
     @OptionGroup(title: "Eviction") var eviction: EvictionFlags
     @OptionGroup(title: "Resources") var resources: KubeletResourceFlags
     @OptionGroup(title: "Shutdown") var shutdown: ShutdownFlags
@@ -55,6 +59,14 @@ package struct KubeletFlags: ParsableArguments {
         }
         configuration.logMaxBytes = size.value
         configuration.logMaxFiles = self.containerLogMaxFiles
+        guard let period = DurationText.decode(self.maxContainerRestartPeriod).map({ Duration.nanoseconds($0) }),
+            period >= .seconds(1), period <= .seconds(300)
+        else {
+            throw ValidationError(
+                "--max-container-restart-period must be from 1s to 5m, not \"\(self.maxContainerRestartPeriod)\""
+            )
+        }
+        configuration.crashBackOffMax = period
         configuration.filtersAllCalls = self.seccompDefault
         configuration.port = self.port
         configuration.address = self.address ?? (configuration.nodeIPs.joined().contains(":") ? "::" : "0.0.0.0")
@@ -66,6 +78,7 @@ package struct KubeletFlags: ParsableArguments {
         try self.shutdown.apply(to: &configuration)
         try self.certificates.apply(to: &configuration)
         configuration.features = try self.features.gates()
+        try self.isolation.apply(to: &configuration)
         return configuration
     }
 }

@@ -13,7 +13,9 @@ struct NodeFit {
         if let name = pod.spec.os?.name, name != .linux {
             return .rejection("PodOSNotSupported", "Failed to admit pod as the OS field doesn't match node OS")
         }
-        if !EvictionRanking.isCritical(pod), let shortage = self.shortage(for: pod) { return shortage }
+        if !EvictionRanking.isCritical(pod), let shortage = self.shortage(for: pod) {
+            return .rejection(shortage.reason, shortage.message)
+        }
         let (name, labels) = (self.node.metadata.name, self.node.metadata.labels)
         if let requirement = NodeRequirement(pod.spec), !requirement.isMet(byNode: name, labels: labels) {
             return Self.refusal("NodeAffinity", "node(s) didn't match Pod's node affinity/selector")
@@ -33,8 +35,7 @@ struct NodeFit {
 
     /// Decides whether an in-place resize to the resources in `pod` fits this node.
     func answer(toResizeOf pod: CoreV1.Pod) -> PodResize.Admission {
-        if NodeFit(node: self.node, others: []).shortage(for: pod) != nil { return .infeasible }
-        return self.shortage(for: pod) == nil ? .granted : .deferred
+        self.shortage(for: pod).map { .deferred(cause: $0.reason, message: $0.message) } ?? .granted
     }
 
     private static func refusal(_ check: String, _ text: String) -> PodEnd {
@@ -43,13 +44,15 @@ struct NodeFit {
 
     // MARK: Resources
 
-    private func shortage(for pod: CoreV1.Pod) -> PodEnd? {
+    private typealias Shortage = (reason: String, message: String)
+
+    private func shortage(for pod: CoreV1.Pod) -> Shortage? {
         let allocatable = self.node.status.allocatable.mapValues(\.amount)
         if let most = allocatable["pods"]?.value, Int64(self.others.count) >= most {
             return Self.shortage("pods", requested: 1, used: Int64(self.others.count), capacity: most)
         }
-        let wanted = PodResources.requests(of: pod.spec)
-        let taken = self.others.map { PodResources.requests(of: $0.spec) }
+        let wanted = PodResources.requests(of: pod.withoutClaimedResources.spec)
+        let taken = self.others.map { PodResources.requests(of: $0.withoutClaimedResources.spec) }
         let usual = ["cpu", "memory", "ephemeral-storage"]
         for name in usual + wanted.keys.sorted().filter({ !usual.contains($0) }) {
             // A resource that the node does not advertise is a cluster-level resource, and is not checked here.
@@ -62,9 +65,9 @@ struct NodeFit {
         return nil
     }
 
-    private static func shortage(_ name: String, requested: Int64, used: Int64, capacity: Int64) -> PodEnd {
+    private static func shortage(_ name: String, requested: Int64, used: Int64, capacity: Int64) -> Shortage {
         let amounts = "requested: \(requested), used: \(used), capacity: \(capacity)"
-        return .rejection("OutOf\(name)", "Node didn't have enough resource: \(name), \(amounts)")
+        return ("OutOf\(name)", "Node didn't have enough resource: \(name), \(amounts)")
     }
 
     // MARK: Ports

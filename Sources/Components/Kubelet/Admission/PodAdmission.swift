@@ -21,9 +21,21 @@ struct PodAdmission: Sendable {
         // Running pods are checked too, because the allow list may have changed when the kubelet restarted.
         if let refusal = self.sysctls.refusal(of: pod) { return refusal }
         guard pod.status.startTime == nil else { return nil }
+        // The runtime is asked rather than the Node, whose status may be that of an earlier kubelet.
+        if pod.spec.securityContext?.supplementalGroupsPolicy == .strict,
+            (try? await self.context.cri.status())?.features.supplementalGroupsPolicy == false
+        {
+            let message = "SupplementalGroupsPolicy=Strict is not supported in this node"
+            return .rejection("SupplementalGroupsPolicyNotSupported", message)
+        }
         do {
             guard let node = try await self.node(for: pod) else { return nil }
-            return GuardedWork(pod: pod).run { NodeFit(node: node, others: others).refusal(of: pod) }
+            let refusal = GuardedWork(pod: pod).run { NodeFit(node: node, others: others).refusal(of: pod) }
+            // The scheduler may have seen a new label before the kubelet.
+            guard refusal?.reason == "NodeAffinity", !StaticPod.isStatic(pod),
+                let current = try? await self.cluster.currentNode(node.metadata.name)
+            else { return refusal }
+            return GuardedWork(pod: pod).run { NodeFit(node: current, others: others).refusal(of: pod) }
         } catch {
             // The pod is admitted anyway, because it may be the static pod of the API server itself.
             self.context.logger.debug("failed to get Node", metadata: [LogKey.error: "\(error)"])
@@ -48,12 +60,36 @@ struct PodAdmission: Sendable {
         }
     }
 
-    /// Resize admission of a pod that the node runs.
-    func answer(toResizeOf pod: CoreV1.Pod, beside others: [CoreV1.Pod]) async -> PodResize.Admission {
+    /// Judges the resizes in a queue.
+    /// - Parameter pods: all pods that take room on the node.
+    func decide(_ queue: inout ResizeQueue, among pods: [CoreV1.Pod]) async -> [ResizeQueue.Decision] {
+        let node = try? await self.cluster.node(self.context.node.name)
+        return queue.decide(among: pods) { pod, allocated, others in
+            if let obstacle = Self.obstacle(toResize: allocated.spec, to: pod.spec, self.context.configuration) {
+                self.context.counters.lifecycle.infeasibleResizes.add(to: [obstacle.label])
+                return .infeasible(message: obstacle.message)
+            }
+            guard ResizeQueue.grows(from: allocated.spec, to: pod.spec) else { return .granted }
+            guard let node else { return .deferred(cause: "InvalidNodeInfo", message: "Kubelet cannot get node info.") }
+            return NodeFit(node: node, others: others).answer(toResizeOf: pod)
+        }
+    }
+
+    /// Returns why this node can never grant a resize, with the label of that reason in metrics; nil if it may.
+    static func obstacle(toResize old: CoreV1.PodSpec, to new: CoreV1.PodSpec, _ configuration: Kubelet.Configuration)
+        -> (label: String, message: String)?
+    {
+        if old.resources != new.resources, !configuration.features.has(.inPlacePodLevelResourcesVerticalScaling) {
+            return ("plr_feature_gate_off", "InPlacePodLevelResourcesVerticalScaling is disabled")
+        }
         // A container's number of exclusive CPUs cannot change.
-        if self.resources?.cpus != nil, CoreV1.PodQOSClass.of(pod.spec) == .guaranteed { return .infeasible }
-        guard let node = try? await self.cluster.node(self.context.node.name) else { return .deferred }
-        return NodeFit(node: node, others: others).answer(toResizeOf: pod)
+        guard configuration.givesOutCPUs, CoreV1.PodQOSClass.of(new) == .guaranteed else { return nil }
+        let changes = zip(old.initContainers + old.containers, new.initContainers + new.containers).flatMap {
+            $0.resources.differences(from: $1.resources)
+        }
+        guard changes.contains("cpu") else { return nil }
+        let message = "Resize is infeasible for Guaranteed Pods alongside CPU Manager policy \"static\""
+        return ("guaranteed_pod_cpu_manager_static_policy", message)
     }
 
     /// Returns the reason to reject a pod because of node pressure; nil if it is admitted. Under memory

@@ -94,6 +94,10 @@ struct CRIClient: Sendable {
         _ = try await self.call(CRI.RuntimeService.stopPodSandbox, CRI.StopPodSandboxRequest { $0.podSandboxId = id })
     }
 
+    func updatePodSandboxResources(_ request: CRI.UpdatePodSandboxResourcesRequest) async throws(CRIError) {
+        _ = try await self.call(CRI.RuntimeService.updatePodSandboxResources, request)
+    }
+
     func removePodSandbox(_ id: String) async throws(CRIError) {
         _ = try await self.call(
             CRI.RuntimeService.removePodSandbox,

@@ -39,6 +39,12 @@ struct CgroupFileWriter: CgroupWriter {
         }
     }
 
+    func memoryUsage(of group: CgroupName) async -> Int64? {
+        let file = self.layout.isUnified ? "memory.current" : "memory.usage_in_bytes"
+        guard let path = self.layout.path(file, of: group.path(self.driver)) else { return nil }
+        return try? await FileThreads.run { Files.line(path).flatMap { Int64($0) } }
+    }
+
     func remove(_ group: CgroupName) async throws {
         precondition(!group.words.isEmpty, "the root cgroup is never removed")
         for _ in 1..<Self.removalsMax {

@@ -5,23 +5,18 @@ extension CgroupSettings {
     /// A value that stands for no limit, because it is more than any machine has.
     private static let hugePagesUnlimited: Int64 = 1 << 62
 
-    /// Returns the settings of a pod's cgroup. A resource is limited only if every container has a limit for it,
-    /// because a container without one may use all that is available.
+    /// Returns the settings of a pod's cgroup.
     static func pod(_ pod: CoreV1.Pod, _ configuration: Kubelet.Configuration, pageSizes: [String]) -> CgroupSettings {
         let requests = PodResources.requests(of: pod.spec)
-        let limits = PodResources.limits(of: pod.spec)
-        let containers = pod.spec.initContainers + pod.spec.containers
+        let limits = pod.spec.enforcedLimits
         var settings = CgroupSettings()
         settings.cpuShares = ContainerResources.shares(milliCPU: requests["cpu"]?.milliValue ?? 0)
-        func isLimited(_ resource: String) -> Bool {
-            containers.allSatisfy { !($0.resources.limits[resource]?.amount.isZero ?? true) }
-        }
-        if isLimited("cpu"), let limit = limits["cpu"]?.milliValue {
+        if let limit = limits["cpu"]?.milliValue {
             settings.cpuPeriodMicroseconds = ContainerResources.periodMicroseconds
-            settings.cpuQuotaMicroseconds =
-                configuration.enforcesCPULimits ? ContainerResources.quota(milliCPU: limit) : -1
+            let isEnforced = configuration.enforcesCPULimit(of: pod.spec.allContainers, in: pod)
+            settings.cpuQuotaMicroseconds = isEnforced ? ContainerResources.quota(milliCPU: limit) : -1
         }
-        if isLimited("memory") { settings.memoryBytes = limits["memory"]?.value }
+        settings.memoryBytes = limits["memory"]?.value
         if configuration.podProcessesMax > 0 { settings.processes = configuration.podProcessesMax }
         // A pod gets no huge pages unless it requests them.
         for size in pageSizes { settings.hugePagesBytes[size] = 0 }

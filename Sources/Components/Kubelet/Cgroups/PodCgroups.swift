@@ -108,17 +108,24 @@ final class PodCgroups: Sendable {
         }
     }
 
-    /// Applies a pod's new resources to its cgroup, after `update` has resized its containers. The pod's limits are
-    /// lifted during `update`, because a container's limit may never exceed its pod's.
+    /// The bytes of memory that a pod uses; nil if they cannot be read.
+    func memoryUsage(of pod: CoreV1.Pod) async -> Int64? {
+        await self.writer.memoryUsage(of: CgroupName.pod(pod, self.configuration))
+    }
+
+    /// Applies a pod's new resources to its cgroup, and has `update` resize its containers.
+    ///
+    /// Cgroup v1 refuses any change that would put a container's CPU quota above its pod's. So the pod's cgroup goes
+    /// first, as an increase needs, and last if the kernel refuses that. The pod is never without its limits.
     func resize(_ pod: CoreV1.Pod, _ update: () async throws -> Void) async throws {
         let group = CgroupName.pod(pod, self.configuration)
         let settings = CgroupSettings.pod(pod, self.configuration, pageSizes: self.pageSizes)
-        var loose = CgroupSettings()
-        if settings.cpuQuotaMicroseconds != nil { loose.cpuQuotaMicroseconds = -1 }
-        if settings.memoryBytes != nil { loose.memoryBytes = .max }
-        try await self.writer.set(loose, of: group)
+        func set() async throws {
+            try await self.durations.time(for: ["update"]) { try await self.writer.set(settings, of: group) }
+        }
+        let isSet = (try? await set()) != nil
         try await update()
-        try await self.durations.time(for: ["update"]) { try await self.writer.set(settings, of: group) }
+        if !isSet { try await set() }
         await self.admit(pod)
     }
 

@@ -9,6 +9,7 @@ struct SystemdCgroupWriter: CgroupWriter {
     let manager: UnitManager
 
     func exists(_ group: CgroupName) async -> Bool { await self.files.exists(group) }
+    func memoryUsage(of group: CgroupName) async -> Int64? { await self.files.memoryUsage(of: group) }
     func directories(in group: CgroupName) async -> Set<String> { await self.files.directories(in: group) }
 
     func set(_ settings: CgroupSettings, of group: CgroupName) async throws {

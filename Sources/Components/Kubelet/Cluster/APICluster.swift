@@ -38,8 +38,8 @@ final class APICluster: PodCluster {
         try await Self.ifFound { try await self.client.get(namespace: namespace, name: name) }
     }
 
-    func trustBundles() async throws -> [CertificatesV1alpha1.ClusterTrustBundle] {
-        try await self.client.list(CertificatesV1alpha1.ClusterTrustBundle.self).items
+    func trustBundles() async throws -> [CertificatesV1beta1.ClusterTrustBundle] {
+        try await self.client.list(CertificatesV1beta1.ClusterTrustBundle.self).items
     }
 
     func runtimeClass(_ name: String) async throws -> NodeV1.RuntimeClass? {
@@ -48,7 +48,11 @@ final class APICluster: PodCluster {
 
     func node(_ name: String) async throws -> CoreV1.Node? {
         if let known = self.nodeInformer.get(ObjectKey(name: name)) { return known }
-        return try await Self.ifFound { try await self.client.get(name: name) }
+        return try await self.currentNode(name)
+    }
+
+    func currentNode(_ name: String) async throws -> CoreV1.Node? {
+        try await Self.ifFound { try await self.client.get(name: name) }
     }
 
     func csiDriver(_ name: String) async throws -> StorageV1.CSIDriver? {

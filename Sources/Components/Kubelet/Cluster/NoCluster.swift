@@ -4,7 +4,7 @@ internal import KubernetesAPI
 struct NoCluster: PodCluster {
     func configMap(_ name: String, namespace: String) async throws -> CoreV1.ConfigMap? { nil }
     func secret(_ name: String, namespace: String) async throws -> CoreV1.Secret? { nil }
-    func trustBundles() async throws -> [CertificatesV1alpha1.ClusterTrustBundle] { [] }
+    func trustBundles() async throws -> [CertificatesV1beta1.ClusterTrustBundle] { [] }
 
     func claim(_ name: String, namespace: String) async throws -> CoreV1.PersistentVolumeClaim? { nil }
     func writeStatus(of claim: CoreV1.PersistentVolumeClaim) async throws {}
@@ -15,6 +15,7 @@ struct NoCluster: PodCluster {
 
     func runtimeClass(_ name: String) async throws -> NodeV1.RuntimeClass? { nil }
     func node(_ name: String) async throws -> CoreV1.Node? { nil }
+    func currentNode(_ name: String) async throws -> CoreV1.Node? { nil }
     func csiDriver(_ name: String) async throws -> StorageV1.CSIDriver? { nil }
     func volumeAttachment(_ name: String) async throws -> StorageV1.VolumeAttachment? { nil }
     func services() -> [CoreV1.Service] { [] }

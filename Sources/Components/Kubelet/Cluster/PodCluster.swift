@@ -8,7 +8,7 @@ protocol PodCluster: Sendable {
     /// Returns the Secret; nil if it does not exist.
     func secret(_ name: String, namespace: String) async throws -> CoreV1.Secret?
     /// All ClusterTrustBundles.
-    func trustBundles() async throws -> [CertificatesV1alpha1.ClusterTrustBundle]
+    func trustBundles() async throws -> [CertificatesV1beta1.ClusterTrustBundle]
     /// Returns the PVC; nil if it does not exist.
     func claim(_ name: String, namespace: String) async throws -> CoreV1.PersistentVolumeClaim?
     /// Updates a PVC's status.
@@ -20,6 +20,8 @@ protocol PodCluster: Sendable {
     func runtimeClass(_ name: String) async throws -> NodeV1.RuntimeClass?
     /// This node as its object was last seen; nil when there is none yet.
     func node(_ name: String) async throws -> CoreV1.Node?
+    /// This node as the API server has it now; nil when there is none.
+    func currentNode(_ name: String) async throws -> CoreV1.Node?
     /// The CSIDriver object; nil when there is none.
     func csiDriver(_ name: String) async throws -> StorageV1.CSIDriver?
     /// The VolumeAttachment, which tells whether a volume is attached to a node; nil when none was requested.

@@ -81,6 +81,8 @@ extension Kubelet {
         package var hasOtherNodes = true
         /// True if the CPU limits of containers and pods are enforced.
         package var enforcesCPULimits = true
+        /// The longest delay before a container is restarted (`crashLoopBackOff.maxContainerRestartPeriod`).
+        package var crashBackOffMax = Duration.seconds(300)
         /// True if the OOM killer ends a single process of a container on cgroup v2 too, as it always does on v1.
         package var killsSingleProcessForMemory = false
         /// The maximum number of processes and threads per pod; -1 for no per-pod limit.
@@ -126,8 +128,16 @@ extension Kubelet {
         package var imageCapacityMax: Int64? = EvictionThreshold.defaultCapacityMax
         /// The minimum age of an unused image before it is garbage collected.
         package var imageAgeMin = Duration.seconds(120)
+        /// The images on the node for which a pod needs credentials.
+        package var imageVerification = ImageVerification.pulled
+        /// The repositories that `ImageVerification.unlisted` exempts; one that ends in `/*` stands for all below it.
+        package var unverifiedImages: [String] = []
+        /// The number of user and group IDs in a pod's user namespace: a positive multiple of 65,536.
+        package var userIDsPerPod: Int64 = 65_536
+        /// True if the kubelet was only allowed to start on cgroup v2.
+        package var refusesCgroupV1 = false
 
-        /// The feature gates enabled beyond the defaults of Kubernetes 1.32.
+        /// The feature gates.
         package var features = FeatureGates()
 
         /// Creates a configuration with defaults for all other settings.

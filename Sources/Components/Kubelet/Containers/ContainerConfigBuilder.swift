@@ -47,7 +47,7 @@ struct ContainerConfigBuilder {
         config.envs = (self.devices.variables + self.environment).map { variable in
             CRI.KeyValue {
                 $0.key = variable.name
-                $0.value = variable.value
+                $0.value = Array(variable.value.utf8)
             }
         }
         config.mounts = self.devices.mounts + self.mounts
@@ -60,10 +60,9 @@ struct ContainerConfigBuilder {
         config.stdin = self.container.stdin
         config.stdinOnce = self.container.stdinOnce
         config.tty = self.container.tty
-        let quality = CoreV1.PodQOSClass.of(self.pod.spec)
         config.linux.resources = ContainerResources.make(
             self.container,
-            quality: quality,
+            in: self.pod,
             node: self.node,
             enforcesCPULimits: self.enforcesCPULimits
         )
@@ -73,6 +72,9 @@ struct ContainerConfigBuilder {
             in: self.pod.spec,
             filtersAll: self.filtersAllCalls
         )
+        if !config.linux.securityContext.maskedPaths.isEmpty {
+            config.linux.securityContext.maskedPaths += self.node.throttlePaths
+        }
         if let seccompFile { config.linux.securityContext.seccomp.localhostRef = seccompFile }
         if let users {
             config.linux.securityContext.namespaceOptions.usernsOptions = users

@@ -12,38 +12,46 @@ enum ContainerResources {
 
     static func make(
         _ container: CoreV1.Container,
-        quality: CoreV1.PodQOSClass,
+        in pod: CoreV1.Pod,
         node: NodeFacts,
         enforcesCPULimits: Bool = true
     ) -> CRI.LinuxContainerResources {
-        let limits = container.resources.limits
-        let requests = container.resources.requests
+        let size = ContainerSize(container, in: pod.spec).effective
+        var resources = Self.make(
+            requests: size.requests.mapValues(\.amount),
+            limits: size.limits.mapValues(\.amount),
+            enforcesCPULimits: enforcesCPULimits
+        )
+        if node.killsContainersWhole { resources.unified["memory.oom.group"] = "1" }
+        resources.oomScoreAdj = pod.oomScoreAdjust(of: container, memoryCapacityBytes: node.memoryBytes)
+        return resources
+    }
+
+    /// Converts amounts to the values of a cgroup.
+    static func make(requests: [String: Quantity], limits: [String: Quantity], enforcesCPULimits: Bool = true)
+        -> CRI.LinuxContainerResources
+    {
         var resources = CRI.LinuxContainerResources()
-        let cpuLimit = limits["cpu"]?.amount
-        let cpuRequest = requests["cpu"]?.amount ?? cpuLimit
+        let cpuLimit = limits["cpu"]
+        let cpuRequest = requests["cpu"] ?? cpuLimit
         resources.cpuShares = Self.shares(milliCPU: cpuRequest?.milliValue ?? 0)
         if let milli = cpuLimit?.milliValue, milli > 0 {
             resources.cpuPeriod = Self.periodMicroseconds
             resources.cpuQuota = enforcesCPULimits ? Self.quota(milliCPU: milli) : -1
         }
-        let memoryLimit = limits["memory"]?.amount.value ?? 0
+        let memoryLimit = limits["memory"]?.value ?? 0
         if memoryLimit > 0 {
             resources.memoryLimitInBytes = memoryLimit
             // A swap limit that equals the memory limit allows no swap.
             resources.memorySwapLimitInBytes = memoryLimit
         }
-        if node.killsContainersWhole { resources.unified["memory.oom.group"] = "1" }
         resources.hugepageLimits = limits.sorted { $0.key < $1.key }.compactMap { name, quantity in
             guard let size = Self.hugePageSize(name) else { return nil }
             return CRI.HugepageLimit {
                 $0.pageSize = size
-                $0.limit = UInt64(clamping: quantity.amount.value)
+                $0.limit = UInt64(clamping: quantity.value)
             }
         }
-        resources.oomScoreAdj = quality.oomScoreAdjust(
-            memoryRequestBytes: requests["memory"]?.amount.value ?? memoryLimit,
-            memoryCapacityBytes: node.memoryBytes
-        )
         return resources
     }
 

@@ -18,7 +18,7 @@ struct SandboxConfigBuilder {
         config.metadata.namespace = metadata.namespace
         config.metadata.uid = metadata.uid
         config.metadata.attempt = attempt
-        config.hostname = spec.hostNetwork ? self.configuration.nodeName : Self.hostname(of: self.pod)
+        config.hostname = spec.hostNetwork ? self.configuration.nodeName : self.kernelHostname
         config.logDirectory = PodPaths(self.configuration, metadata).logs
         config.dnsConfig = self.resolver.cri
         if !spec.hostNetwork { config.portMappings = Self.ports(spec) }
@@ -51,10 +51,33 @@ struct SandboxConfigBuilder {
         ]
     }
 
-    /// Returns `spec.hostname` if it is set, and otherwise the pod's name truncated to a valid host name.
+    /// The name that `uname` reports in a pod with its own network.
+    private var kernelHostname: String {
+        let name = Self.hostname(of: self.pod)
+        guard self.pod.spec.setHostnameAsFQDN == true else { return name }
+        return Self.domain(of: self.pod, in: self.configuration.clusterDomain).map { "\(name).\($0)" } ?? name
+    }
+
+    /// - Throws: if `setHostnameAsFQDN` makes the host name too long for the kernel.
+    func checkHostname() throws(OperationError) {
+        let name = self.kernelHostname
+        guard name.utf8.count > 64, !self.pod.spec.hostNetwork else { return }
+        throw OperationError(
+            "failed to construct FQDN from pod hostname and cluster domain, FQDN \(name) is too long "
+                + "(64 characters is the max, \(name.utf8.count) characters requested)"
+        )
+    }
+
+    /// Returns the domain of the pod's host name; nil without a subdomain, and for a name that is overridden.
+    static func domain(of pod: CoreV1.Pod, in clusterDomain: String) -> String? {
+        guard !pod.spec.subdomain.isEmpty, pod.spec.hostnameOverride == nil else { return nil }
+        return "\(pod.spec.subdomain).\(pod.metadata.namespace).svc.\(clusterDomain)"
+    }
+
+    /// Returns `hostnameOverride` (KEP-4762), `hostname` or the pod's name, truncated to a valid host name.
     static func hostname(of pod: CoreV1.Pod) -> String {
-        guard pod.spec.hostname.isEmpty else { return pod.spec.hostname }
-        var name = pod.metadata.name.prefix(63)
+        let spec = pod.spec
+        var name = (spec.hostnameOverride ?? (spec.hostname.isEmpty ? pod.metadata.name : spec.hostname)).prefix(63)
         while let last = name.last, last == "-" || last == "." { name.removeLast() }
         return String(name)
     }

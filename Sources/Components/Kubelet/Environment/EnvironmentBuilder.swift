@@ -6,6 +6,7 @@ struct EnvironmentBuilder {
 
     let fields: PodFields
     let references: ReferencedObjects
+    var files: [EnvironmentFile.Place: EnvironmentFile] = [:]
 
     /// Returns the variables in order. A later variable replaces an earlier one of the same name.
     /// - Throws: `StartFailure` of stage `config` when a reference that is not optional is missing, or when the
@@ -96,7 +97,17 @@ struct EnvironmentBuilder {
         }
         if let reference = source.configMapKeyRef { return try self.value(of: reference) }
         if let reference = source.secretKeyRef { return try self.value(of: reference) }
+        if let reference = source.fileKeyRef { return try self.value(of: reference) }
         return nil
+    }
+
+    private func value(of reference: CoreV1.FileKeySelector) throws(StartFailure) -> String? {
+        guard let file = self.files[EnvironmentFile.Place(reference)] else {
+            throw StartFailure(.config, "cannot find the volume \"\(reference.volumeName)\" referenced by FileKeyRef")
+        }
+        if let value = try file.value(of: reference.key) { return value }
+        if reference.optional == true { return nil }
+        throw StartFailure(.config, "environment variable key \"\(reference.key)\" not found in file \"\(file.path)\"")
     }
 
     private func value(of reference: CoreV1.ConfigMapKeySelector) throws(StartFailure) -> String? {

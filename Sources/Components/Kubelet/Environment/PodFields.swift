@@ -75,10 +75,10 @@ struct PodFields: Sendable {
 
     /// Returns a container's request or limit, in units of the divisor; nil for an unsupported resource.
     func resource(_ selector: CoreV1.ResourceFieldSelector, in container: CoreV1.Container) -> String? {
-        selector.amount(in: container, unlimited: self.capacity)
+        selector.amount(in: container) { self.pod.spec.resources?.limit(of: $0) ?? self.capacity($0) }
     }
 
-    /// The node's capacity, used for a container that has no limit.
+    /// The node's capacity, used where neither the container nor the pod has a limit.
     private func capacity(_ resource: String) -> Quantity {
         switch resource {
         case "cpu": Quantity(self.node.cpuCores)

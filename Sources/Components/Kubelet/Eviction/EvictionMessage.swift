@@ -8,6 +8,10 @@ enum EvictionMessage {
         let resource = shortage.resource
         var text = "The node was low on resource: \(resource). "
         text += "Threshold quantity: \(shortage.thresholdQuantity), available: \(shortage.availableQuantity). "
+        if resource == "memory", let request = pod.spec.resources?.requests[resource]?.amount {
+            text += "Pod \(pod.metadata.name) was using \(Quantity(usage.memoryBytes, format: .binarySI)), "
+            text += "request is \(request), has larger consumption of \(resource). "
+        }
         for container in usage.containers {
             guard let spec = pod.spec.containers.first(where: { $0.name == container.name }) else { continue }
             let used: Int64

@@ -19,8 +19,15 @@ struct KubeletCounters: Sendable {
     let relistIntervals: Metric<Histogram>
     /// By whether the volume is migrated, operation, status and plugin.
     let storageOperations: Metric<Histogram>
+    let imageVolumes: Metric<Int>
+    let mountedImageVolumes: Metric<Int>
+    let failedImageVolumes: Metric<Int>
+    let userNamespaces: Metric<Int>
+    let failedUserNamespaces: Metric<Int>
+    let lifecycle: LifecycleCounters
 
     init(in registry: MetricRegistry) {
+        self.lifecycle = LifecycleCounters(in: registry)
         self.probes = self.probeRegistry.counter(
             "prober_probe_total",
             help: "Container probes, by result.",
@@ -60,6 +67,16 @@ struct KubeletCounters: Sendable {
             labels: ["migrated", "operation_name", "status", "volume_plugin"],
             bounds: [0.1, 0.25, 0.5, 1, 2.5, 5, 10, 15, 25, 50, 120, 300, 600]
         )
+        func counter(_ name: String, _ help: String) -> Metric<Int> {
+            let counter = registry.counter("kubelet_\(name)_total", help: help, labels: [])
+            counter.add(0, to: [])
+            return counter
+        }
+        self.imageVolumes = counter("image_volume_requested", "Image volumes that containers asked for.")
+        self.mountedImageVolumes = counter("image_volume_mounted_succeed", "Image volumes that were mounted.")
+        self.failedImageVolumes = counter("image_volume_mounted_errors", "Image volumes that failed to mount.")
+        self.userNamespaces = counter("started_user_namespaced_pods", "Starts of pods with a user namespace.")
+        self.failedUserNamespaces = counter("started_user_namespaced_pods_errors", "Such starts that failed.")
         // An alert on the rate would miss the first eviction if its series began with it.
         for signal in EvictionSignal.allCases { self.evictions.add(0, to: [signal.rawValue]) }
     }

@@ -51,6 +51,7 @@ struct KubeletMetrics {
                 (MetricsWriter.label("static", isStatic ? "true" : "false"), pods.count)
             }
         )
+        LifecycleCounters.addGauges(of: desired, to: &writer)
         await VolumeMetrics(provider: self.provider, pods: self.pods).add(to: &writer)
         self.context.metrics.write(to: &writer)
         writer.addBuildInfo()

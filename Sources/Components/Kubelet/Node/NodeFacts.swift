@@ -15,6 +15,10 @@ struct NodeFacts: Hashable, Sendable {
     var features = FeatureGates()
     /// True if the OOM killer ends all processes of a container together, which only cgroup v2 can.
     var killsContainersWhole = false
+    /// The longest delay before a container is restarted.
+    var crashBackOffMax = Duration.seconds(300)
+    /// The processors' counters of thermal throttling, which are masked because they tell of other pods' work.
+    var throttlePaths: [String] = []
 
     init(
         name: String,

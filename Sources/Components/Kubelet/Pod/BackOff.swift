@@ -5,17 +5,25 @@ struct BackOff: Hashable, Sendable {
     /// The delay after the first failure.
     let initial: Duration
     let max: Duration
+    /// The time without a failure after which the backoff resets.
+    private let memory: Duration
     /// The delay that now applies; zero before the first failure.
     private(set) var current = Duration.zero
     private var updatedAt: Instant?
 
-    init(initial: Duration, max: Duration) {
+    init(initial: Duration, max: Duration, memory: Duration? = nil) {
         self.initial = initial
         self.max = max
+        self.memory = memory ?? max * 2
     }
 
-    /// The backoff of container restarts and image pulls: ten seconds to five minutes.
+    /// The backoff of image pulls: ten seconds to five minutes.
     static var kubernetes: BackOff { BackOff(initial: .seconds(10), max: .seconds(300)) }
+
+    /// The backoff of container restarts, up to the node's maximum (KEP-5593).
+    static func crashLoop(max: Duration) -> BackOff {
+        BackOff(initial: Swift.min(.seconds(10), max), max: max, memory: .seconds(600))
+    }
 
     /// The end of the backoff after a failure at `failure`; nil if the retry is due at once.
     func retry(after failure: Instant) -> Instant? {
@@ -30,9 +38,9 @@ struct BackOff: Hashable, Sendable {
         self.updatedAt = now
     }
 
-    /// True if the backoff has reset: there was no failure for twice the maximum delay.
+    /// True if the backoff has reset.
     private func isForgotten(at failure: Instant) -> Bool {
         guard let updatedAt = self.updatedAt else { return false }
-        return failure - updatedAt > self.max * 2
+        return failure - updatedAt > self.memory
     }
 }

@@ -32,7 +32,7 @@ struct ContainerTrack: Hashable, Sendable {
     var retryAt: Instant?
     var probes: ContainerProbes?
     /// The resources applied to the running container.
-    var resources: CoreV1.ResourceRequirements?
+    var size: ContainerSize?
 
     init(name: String, role: Role) {
         self.role = role

@@ -10,6 +10,8 @@ struct DesiredPod: Sendable {
     let ephemeralContainers: [CoreV1.Container]
     let imageVolumes: [CoreV1.Container]
     let restartPolicy: CoreV1.RestartPolicy
+    /// True if a container has a rule that restarts all of them.
+    let mayRestartAll: Bool
     /// The downward API values that the pod's volumes should contain.
     let volumeTexts: [String?]
 
@@ -20,6 +22,9 @@ struct DesiredPod: Sendable {
         self.containers = spec.containers
         self.ephemeralContainers = spec.ephemeralContainers.map(\.container)
         self.imageVolumes = spec.imageVolumes
+        self.mayRestartAll = (self.initContainers + self.containers).contains { container in
+            container.restartPolicyRules.contains { $0.action == .restartAllContainers }
+        }
         self.volumeTexts = PodFields(pod: pod, node: node, podIPs: []).volumeTexts
         self.restartPolicy = spec.restartPolicy.isEmpty ? .always : spec.restartPolicy
     }

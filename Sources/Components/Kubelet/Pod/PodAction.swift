@@ -25,6 +25,8 @@ enum PodAction: Sendable, Equatable {
     case stopContainer(id: String, name: String, grace: Duration)
     /// Answered by `.containersRemoved`.
     case removeContainers(ids: [String])
+    /// Removes exited containers in this order, and keeps their logs. Answered by `.containersRemoved`.
+    case resetContainers(ids: [String])
     /// Removes all containers and sandboxes. Answered by `.podRemovedFromRuntime`.
     case removeFromRuntime(containers: [String], sandboxes: [String])
     /// Answered by `.probed`.
@@ -33,7 +35,7 @@ enum PodAction: Sendable, Equatable {
     case admitResize(CoreV1.Pod)
     /// Applies the pod's allocated resources to running containers and to the pod's cgroup. Answered by
     /// `.resourcesApplied`.
-    case applyResources(containers: [String])
+    case applyResources(ResizeRequest)
     /// Deletes the Pod with grace period 0, after its last status is written. Answered by `.objectDeleted`.
     case deleteObject
     case event(PodEvent)

@@ -12,13 +12,18 @@ struct PodContainers: Sendable {
         let status: CoreV1.PodStatus
         let stops: ContainerStops
 
-        /// True if all regular containers have run, but the runtime has lost some that the status still records.
+        /// True if all regular containers have run, but the runtime has lost some that the status still records, and
+        /// no restart policy would start one again.
         var hasLostContainers: Bool {
+            let policies = self.desired.containers.map { $0.restartPolicy ?? self.desired.restartPolicy }
+            guard policies.allSatisfy({ $0 == .never }) else { return false }
             let open = self.desired.containers.filter { self.observation.latest($0.name)?.state != .exited }
             return !open.isEmpty
                 && open.allSatisfy { container in
                     self.observation.latest(container.name) == nil
-                        && self.status.containerStatuses.contains { $0.name == container.name && $0.hasRun }
+                        && self.status.containerStatuses.contains {
+                            $0.name == container.name && $0.hasRun && !$0.awaitsPodRestart
+                        }
                 }
         }
     }
@@ -36,24 +41,31 @@ struct PodContainers: Sendable {
     private(set) var tracks: [String: ContainerTrack] = [:]
     /// The exit times on the steady clock, by container ID.
     private var exitTimes: [String: Instant] = [:]
+    /// The backoff of a container that has not crashed yet.
+    private let crashBackOff: BackOff
 
-    init(_ desired: DesiredPod) {
+    init(_ desired: DesiredPod, crashBackOffMax: Duration) {
+        self.crashBackOff = .crashLoop(max: crashBackOffMax)
         self.track(desired)
         for container in desired.initContainers + desired.containers {
-            self.tracks[container.name]?.resources = container.resources
+            self.tracks[container.name]?.size = ContainerSize(container, in: desired.pod.spec)
+            self.tracks[container.name]?.crashBackOff = self.crashBackOff
         }
     }
 
     /// True while any container is being created and started.
     var isStarting: Bool { self.tracks.values.contains(where: \.isStarting) }
 
-    /// Applies a change of the spec. A container whose image has changed starts with fresh backoffs.
+    /// Applies a change of the spec. A new image or size may be the cure of a crash loop, and ends its backoff.
     mutating func update(from old: DesiredPod, to desired: DesiredPod) {
         self.track(desired)
-        for container in desired.initContainers + desired.containers
-        where old.container(container.name)?.image != container.image {
-            self.tracks[container.name]?.image.startOver()
-            self.tracks[container.name]?.crashBackOff = .kubernetes
+        for container in desired.initContainers + desired.containers {
+            guard let before = old.container(container.name) else { continue }
+            if before.image != container.image { self.tracks[container.name]?.image.startOver() }
+            let size = ContainerSize(container, in: desired.pod.spec).effective
+            let resized = size.differences(from: ContainerSize(before, in: old.pod.spec).effective)
+            guard before.image != container.image || !resized.isEmpty else { continue }
+            self.tracks[container.name]?.crashBackOff = self.crashBackOff
         }
     }
 
@@ -169,7 +181,7 @@ struct PodContainers: Sendable {
         }
         self.tracks[name]?.isStarting = true
         self.tracks[name]?.retryAt = nil
-        self.tracks[name]?.resources = container.resources
+        self.tracks[name]?.size = ContainerSize(container, in: facts.desired.pod.spec)
         if let latest, latest.state == .exited {
             self.tracks[name]?.crashBackOff.advance(failure: self.exitTimes[latest.id] ?? now, now: now)
         }
@@ -232,7 +244,7 @@ struct PodContainers: Sendable {
         let path = track.fieldPath
         track.isStarting = false
         if wasCreated {
-            actions.append(.event(.normal("Created", "Created container: \(name)", fieldPath: path)))
+            actions.append(.event(.normal("Created", "Container created", fieldPath: path)))
         }
         if let failure {
             track.problem = WaitingReason(failure.stage.rawValue, failure.message)
@@ -245,10 +257,10 @@ struct PodContainers: Sendable {
         case nil:
             track.image.forget()
             track.image.resetBackOff()
-            actions.append(.event(.normal("Started", "Started container \(name)", fieldPath: path)))
+            actions.append(.event(.normal("Started", "Container started", fieldPath: path)))
         case .postStart:
             track.image.forget()
-            actions.append(.event(.normal("Started", "Started container \(name)", fieldPath: path)))
+            actions.append(.event(.normal("Started", "Container started", fieldPath: path)))
             actions.append(.event(.warning("FailedPostStartHook", failure?.message ?? "", fieldPath: path)))
         case .config, .create, .run:
             actions.append(.event(.warning("Failed", "Error: \(failure?.message ?? "")", fieldPath: path)))
@@ -314,7 +326,7 @@ struct PodContainers: Sendable {
             let message = "\(kind.rawValue) probe failed: \(text)"
             actions.append(.event(.warning("Unhealthy", message, fieldPath: path)))
         case .error(let text):
-            let message = "\(kind.rawValue) probe errored: \(text)"
+            let message = "\(kind.rawValue) probe errored and resulted in unknown state: \(text)"
             actions.append(.event(.warning("Unhealthy", message, fieldPath: path)))
         }
     }
@@ -329,7 +341,7 @@ struct PodContainers: Sendable {
                 return nil
             }
             if let kind = track.probes?.deadly, track.probes?.containerID == latest.id {
-                let restarts = track.role == .sidecar || facts.desired.restartPolicy != .never
+                let restarts = container.restartPolicy ?? facts.desired.restartPolicy != .never
                 var text = "Container \(container.name) failed \(kind.rawValue.lowercased()) probe"
                 if restarts { text += ", will be restarted" }
                 let probe = kind == .startup ? container.startupProbe : container.livenessProbe
@@ -349,15 +361,16 @@ struct PodContainers: Sendable {
     /// Returns, in order, the containers whose actual resources differ from their allocated ones.
     func resizes(given facts: Facts) -> [PodResize.Change] {
         (facts.desired.initContainers + facts.desired.containers).compactMap { container in
-            guard let (latest, track) = self.running(container.name, given: facts), let given = track.resources else {
+            guard let (latest, track) = self.running(container.name, given: facts), let given = track.size else {
                 return nil
             }
-            return PodResize.Change(of: latest, from: given, to: container)
+            let size = ContainerSize(container, in: facts.desired.pod.spec)
+            return PodResize.Change(of: latest, from: given, to: size, policies: container.resizePolicy)
         }
     }
 
-    mutating func didResize(to given: [String: CoreV1.ResourceRequirements]) {
-        for (name, resources) in given { self.tracks[name]?.resources = resources }
+    mutating func didResize(to given: [String: ContainerSize]) {
+        for (name, size) in given { self.tracks[name]?.size = size }
     }
 
     /// The container of a name, if it runs and is neither being started nor being stopped.

@@ -35,10 +35,10 @@ enum PodInput: Sendable {
     case containersRemoved(ids: [String])
     case podRemovedFromRuntime(Result<Void, OperationError>)
     case probed(container: String, id: String, ProbeKind, ProbeOutcome)
-    /// The outcome of `.admitResize`, with the pod that was asked about.
+    /// The outcome of `.admitResize`, with the pod that was asked about. A deferred resize gets further answers.
     case resizeAdmission(CoreV1.Pod, PodResize.Admission)
     /// The outcome of `.applyResources`, with the resources that were applied, by container name.
-    case resourcesApplied([String: CoreV1.ResourceRequirements], Result<Void, OperationError>)
+    case resourcesApplied([String: ContainerSize], Result<Void, OperationError>)
     case objectDeleted
     case timer
 }

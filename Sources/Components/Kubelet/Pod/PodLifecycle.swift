@@ -11,14 +11,11 @@ struct PodLifecycle {
 
     /// `Succeeded` or `Failed` when nothing of the pod is to run any more.
     var terminalPhase: CoreV1.PodPhase? {
-        guard self.restartPolicy != .always else { return nil }
-        if self.restartPolicy == .never {
-            let failed = self.initContainers.contains { container in
-                guard !Self.isSidecar(container) else { return false }
-                return self.observation.latest(container.name).map { $0.state == .exited && $0.exitCode != 0 } ?? false
-            }
-            if failed { return .failed }
+        let hasFailedToInitialize = self.initContainers.contains { container in
+            guard let latest = self.observation.latest(container.name), latest.state == .exited else { return false }
+            return latest.exitCode != 0 && !self.restarts(container, after: latest)
         }
+        if hasFailedToInitialize { return .failed }
         var codes: [Int32] = []
         for container in self.containers {
             guard let latest = self.observation.latest(container.name), latest.state == .exited,
@@ -75,16 +72,18 @@ struct PodLifecycle {
 
     private func isStarted(_ sidecar: CoreV1.Container) -> Bool { self.tracks[sidecar.name]?.probes?.isStarted == true }
 
-    /// True if a container that has exited runs again: by the restart policy, or because it was stopped for that.
+    /// True if a container that has exited runs again: by a rule or the policy, or because it was stopped for that.
     func restarts(_ container: CoreV1.Container, after exited: ObservedContainer) -> Bool {
-        if Self.isSidecar(container) || self.tracks[container.name]?.stoppedForRestart == exited.id { return true }
-        switch self.restartPolicy {
+        if self.tracks[container.name]?.stoppedForRestart == exited.id { return true }
+        if container.restartRule(for: exited.exitCode) != nil { return true }
+        switch container.restartPolicy ?? self.restartPolicy {
         case .never: return false
         case .onFailure: return exited.exitCode != 0
         default: return true
         }
     }
 
+    /// True if an init container is a sidecar.
     static func isSidecar(_ container: CoreV1.Container) -> Bool { container.restartPolicy == .always }
 
     /// The init containers that end before the others start.

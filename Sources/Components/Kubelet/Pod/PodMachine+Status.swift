@@ -29,6 +29,7 @@ extension PodMachine {
     /// Returns the status of a rejected pod, which has no container statuses.
     private func rejectedStatus(for failure: WaitingReason) -> CoreV1.PodStatus {
         CoreV1.PodStatus {
+            $0.observedGeneration = self.observedGeneration
             $0.phase = .failed
             $0.reason = failure.reason
             $0.message = failure.message
@@ -51,7 +52,9 @@ extension PodMachine {
         // The DisruptionTarget condition is added when the pod has terminated, not while it is terminating.
         if isOver, let failure, failure.isDisruption {
             previous.conditions.removeAll { $0.type == .disruptionTarget }
-            previous.conditions.append(PodConditions.disrupted(failure.reason.message, at: wall))
+            var condition = PodConditions.disrupted(failure.reason.message, at: wall)
+            condition.observedGeneration = self.observedGeneration
+            previous.conditions.append(condition)
         }
         var status = PodStatusBuilder(
             pod: self.pod,
@@ -67,11 +70,34 @@ extension PodMachine {
             isOver: isOver,
             isLeaving: self.phase.termination?.isDeleted ?? false,
             now: wall,
-            isSuspended: self.suspension != nil
+            isSuspended: self.suspension != nil,
+            restart: self.desired.mayRestartAll ? self.restart : nil,
+            isResizePending: self.resize.pending != nil
         ).build()
-        if self.node.features.has(.inPlacePodVerticalScaling) {
-            status.resize = isOver ? .unset : self.resize.status
+        // A kubelet of Kubernetes 1.32 may have left this predecessor of the resize conditions.
+        if !status.resize.isEmpty { status.resize = .unset }
+        let showsTotals = self.node.features.has(.inPlacePodLevelResourcesVerticalScaling)
+        status.allocatedResources = showsTotals ? self.resize.totals.allocated : [:]
+        status.resources = showsTotals ? self.resize.totals.actuated : nil
+        return self.acknowledging(status, isOver: isOver, wall: wall)
+    }
+
+    /// The generation that the status reports on (KEP-5067). Clients take a current generation without resize
+    /// conditions for a completed resize, so a generation does not count before its resize was judged.
+    var observedGeneration: Int64 {
+        self.resize.isUndecided && self.phase.isRunning ? self.status.observedGeneration : self.pod.metadata.generation
+    }
+
+    /// Returns a status with the observed generation and the resize conditions, which must change together.
+    func acknowledging(_ status: CoreV1.PodStatus, isOver: Bool, wall: Instant) -> CoreV1.PodStatus {
+        var (status, conditions) = (status, status.conditions)
+        status.observedGeneration = self.observedGeneration
+        conditions.removeAll { $0.type == .podResizePending || $0.type == .podResizeInProgress }
+        for index in conditions.indices where PodConditions.isOwn(conditions[index].type) {
+            conditions[index].observedGeneration = status.observedGeneration
         }
+        let maker = PodConditions(pod: self.pod, previous: self.status.conditions, now: wall)
+        status.conditions = (isOver ? [] : maker.make(for: self.resize)) + conditions
         return status
     }
 }

@@ -21,7 +21,8 @@ struct PodMachine: Sendable {
     private(set) var sandboxes = PodSandboxes()
     private(set) var containers: PodContainers
     private(set) var stops = ContainerStops()
-    private(set) var resize = PodResize()
+    private(set) var resize: PodResize
+    private(set) var restart: PodRestart
     /// The status as last computed.
     private(set) var status: CoreV1.PodStatus
     /// True once this kubelet vouches for `status`. Until the runtime is first queried, it is an earlier kubelet's.
@@ -32,10 +33,12 @@ struct PodMachine: Sendable {
 
     /// Creates the machine for a newly seen pod. `now` is wall time.
     init(pod: CoreV1.Pod, node: NodeFacts, now: Instant) {
-        let allocated = node.features.has(.inPlacePodVerticalScaling) ? PodResize.asStarted(pod) : pod
+        let allocated = PodResize.asStarted(pod)
         self.node = node
         self.desired = DesiredPod(allocated, node: node)
-        self.containers = PodContainers(self.desired)
+        self.containers = PodContainers(self.desired, crashBackOffMax: node.crashBackOffMax)
+        self.resize = PodResize(allocated)
+        self.restart = PodRestart(pod.status)
         self.status = pod.status
         if self.status.startTime == nil { self.status.startTime = MetaV1.Time(now) }
         // A pod that finished under an earlier kubelet does not start again, whatever the runtime still has.
@@ -64,6 +67,9 @@ struct PodMachine: Sendable {
             self.plan(for: observation, now: now, into: &actions)
             if self.phase.cleanup == nil, !self.isAboutToStart, !self.isReplacingContainer {
                 self.updateStatus(isFinal: false, now: now)
+            } else if self.phase.isRunning, self.status.observedGeneration != self.observedGeneration {
+                // A long pull or hook does not hold back the news that a change was seen.
+                self.status = self.acknowledging(self.status, isOver: false, wall: wall)
             }
         }
         self.scheduleWake(now: now, into: &actions)
@@ -74,8 +80,6 @@ struct PodMachine: Sendable {
         let observation = self.runtime.observation ?? PodObservation()
         return .init(desired: self.desired, observation: observation, status: self.status, stops: self.stops)
     }
-
-    private var canResize: Bool { self.node.features.has(.inPlacePodVerticalScaling) && !StaticPod.isStatic(self.pod) }
 
     private var grace: Duration {
         self.desired.grace(atMost: self.phase.termination?.graceMax ?? self.suspension?.graceMax)
@@ -117,6 +121,7 @@ struct PodMachine: Sendable {
         switch input {
         case .volumesMounted(let result):
             self.volumes.didMount(result, for: self.phase.isRunning ? self.desired : nil, now: now, into: &actions)
+            if let end = self.volumes.rejection(after: result, now: now) { self.fail(with: end, into: &actions) }
         case .volumesUnmounted(let result): self.finishCleanup(.unmounting, with: result, now: now, into: &actions)
         case .sandboxStarted(let result):
             self.sandboxes.didStart(result, now: now, into: &actions)
@@ -145,13 +150,18 @@ struct PodMachine: Sendable {
         case .containerStopped(let id, let container):
             self.stops.didStop(id)
             self.runtime.update { if let container { $0.merge(container) } else { $0.remove(containers: [id]) } }
-        case .containersRemoved(let ids): self.runtime.didRemove(containers: ids)
+        case .containersRemoved(let ids):
+            self.runtime.didRemove(containers: ids)
+            self.restart.didRemove(containers: ids)
         case .podRemovedFromRuntime(let result):
             self.finishCleanup(.removingFromRuntime, with: result, now: now, into: &actions)
         case .probed(let name, let id, let kind, let outcome):
             self.containers.didProbe(kind, of: name, id: id, with: outcome, now: now, into: &actions)
         case .resizeAdmission(let pod, let admission):
-            if let allocated = self.resize.receive(admission, of: pod, now: now) { self.adopt(allocated) }
+            guard self.phase.isRunning else { return }
+            if let allocated = self.resize.receive(admission, of: pod, now: now, into: &actions) {
+                self.adopt(allocated)
+            }
         case .resourcesApplied(let given, let result):
             self.containers.didResize(to: given)
             self.resize.didApply(result, now: now, into: &actions)
@@ -162,7 +172,7 @@ struct PodMachine: Sendable {
     }
 
     private mutating func desire(_ pod: CoreV1.Pod) {
-        self.adopt(self.canResize ? self.resize.propose(pod, allocated: self.desired) : pod)
+        self.adopt(self.resize.propose(pod))
         if pod.metadata.deletionTimestamp != nil { self.phase.delete() }
         // Somebody else may end a pod through its status, as the pod garbage collector does.
         guard self.phase.isRunning, pod.status.hasTerminalPhase else { return }
@@ -227,29 +237,56 @@ struct PodMachine: Sendable {
     private mutating func planRunning(for observation: PodObservation, now: Instant, into actions: inout [PodAction]) {
         self.volumes.plan(for: self.desired, now: now, into: &actions)
         self.containers.sync(with: self.facts, wallLead: self.wallLead, now: now)
+        self.resize.planAdmission(now: now, into: &actions)
+        guard self.planRestart(now: now, into: &actions) else { return }
         let lifecycle = self.containers.lifecycle(given: self.facts)
-        let isLost = self.desired.restartPolicy == .never && self.facts.hasLostContainers
-        guard lifecycle.terminalPhase == nil, !isLost else { return self.phase.terminate() }
+        guard lifecycle.terminalPhase == nil, !self.facts.hasLostContainers else { return self.phase.terminate() }
         let hasVolumes = self.volumes.isMounted
         let sandbox = self.sandboxes.ensureReady(in: observation, hasVolumes: hasVolumes, now: now, into: &actions)
         guard let sandbox else { return }
         self.containers.runProbes(given: self.facts, now: now, into: &actions)
         self.runtime.removeDeadContainers(into: &actions)
         guard hasVolumes else { return }
-        if self.canResize {
-            for container in self.resize.plan(self.containers.resizes(given: self.facts), now: now, into: &actions) {
-                let text = "Container \(container.name) resize requires restart"
-                self.containers.willRestart(container)
-                self.stop(container, message: text, now: now, into: &actions)
-            }
-        }
+        self.planResize(now: now, into: &actions)
         for kill in self.containers.kills(given: self.facts) {
             if kill.restarts { self.containers.willRestart(kill.container) }
             self.stop(kill.container, message: kill.message, grace: kill.grace, now: now, into: &actions)
         }
-        guard !self.containers.isStarting else { return }
+        guard !self.containers.isStarting, !self.resize.holdsStarts else { return }
         let waiting = lifecycle.toStart(in: sandbox.id)
         self.containers.startNext(of: waiting, in: sandbox, given: self.facts, now: now, into: &actions)
+    }
+
+    /// Takes the next step of a restart of all containers.
+    /// - Returns: whether containers may run.
+    private mutating func planRestart(now: Instant, into actions: inout [PodAction]) -> Bool {
+        let (containers, facts) = (self.containers, self.facts)
+        switch self.restart.plan(containers, given: facts, now: now, into: &actions) {
+        case .idle: return true
+        case .kill(let alive):
+            for container in alive {
+                var request = self.stopRequest(for: container, message: "killing", by: now)
+                request.hasPreStop = false
+                self.stops.stop(request, now: now, into: &actions)
+            }
+            return false
+        case .cleared:
+            // From here on, only the status knows the restart counts, and that the containers were not lost.
+            self.updateStatus(isFinal: false, now: now)
+            self.restart.finish(now: now)
+            return true
+        }
+    }
+
+    private mutating func planResize(now: Instant, into actions: inout [PodAction]) {
+        guard self.resize.inProgress != nil else { return }
+        let changes = self.containers.resizes(given: self.facts)
+        let isBusy = self.containers.isStarting || !self.stops.ids.isEmpty
+        for container in self.resize.planActuation(changes, isBusy: isBusy, now: now, into: &actions) {
+            let text = "Container \(container.name) resize requires restart"
+            self.containers.willRestart(container)
+            self.stop(container, message: text, now: now, into: &actions)
+        }
     }
 
     // MARK: Terminating
@@ -344,7 +381,8 @@ struct PodMachine: Sendable {
         for deadline in self.stops.deadlines { moments.append(deadline) }
         switch self.phase {
         case .running:
-            moments += [self.activeDeadline, self.sandboxes.startRetryAt, self.volumes.nextDue, self.resize.retryAt]
+            moments += [self.activeDeadline, self.sandboxes.startRetryAt, self.volumes.nextDue, self.restart.notBefore]
+            moments += self.resize.dueMoments
             moments += self.containers.dueMoments(in: self.runtime.observation, now: now)
         case .terminating: moments += self.containers.nextProbes
         case .terminated(_, .pending(let retryAt)): moments.append(retryAt)

@@ -2,15 +2,19 @@ internal import Core
 internal import KubernetesAPI
 internal import Wire
 
-/// The in-place resize of a pod (KEP-1287): proposed in the spec, admitted by the node, then applied to the containers.
+/// The in-place resize of a pod (KEP-1287, KEP-5419).
+///
+/// A pod has three sizes: the one that its spec *wants*, the one that the node has *allocated*, and the one that is
+/// *actuated* in its cgroups. The rest of the kubelet sees only the allocated one. PodResizePending reports a
+/// difference between the first two, and PodResizeInProgress one between the last two.
 struct PodResize: Sendable {
     /// The outcome of resize admission.
     enum Admission: Hashable, Sendable {
         case granted
-        /// The resources are in use by other pods for now.
-        case deferred
+        /// The node has no room for now. `cause` is the check that failed, such as `OutOfcpu`.
+        case deferred(cause: String, message: String)
         /// The resize can never be granted on this node.
-        case infeasible
+        case infeasible(message: String)
     }
 
     /// A running container that has other resources than were allocated to it.
@@ -18,119 +22,185 @@ struct PodResize: Sendable {
         let container: ObservedContainer
         /// True if the resize policy requires a restart for a resource that differs.
         let needsRestart: Bool
+        /// The new memory limit in bytes, if it is lower than before.
+        let loweredMemory: Int64?
 
-        init?(of running: ObservedContainer, from given: CoreV1.ResourceRequirements, to container: CoreV1.Container) {
-            let changed = ["cpu", "memory"].filter { name in
-                given.requests[name] != container.resources.requests[name]
-                    || given.limits[name] != container.resources.limits[name]
-            }
-            guard !changed.isEmpty else { return nil }
+        init?(
+            of running: ObservedContainer,
+            from old: ContainerSize,
+            to new: ContainerSize,
+            policies: [CoreV1.ContainerResizePolicy]
+        ) {
+            let changed = new.effective.differences(from: old.effective)
+            guard !changed.isEmpty || !new.own.differences(from: old.own).isEmpty else { return nil }
             self.container = running
-            self.needsRestart = container.resizePolicy.contains { policy in
+            self.needsRestart = policies.contains { policy in
                 changed.contains(policy.resourceName.rawValue) && policy.restartPolicy == .restartContainer
             }
+            self.loweredMemory = PodResize.lowered(
+                from: old.effective.limit(of: "memory"),
+                to: new.effective.limit(of: "memory")
+            )
         }
     }
 
-    /// The wait after an admission that was deferred, and after a change that failed.
-    private static let retryInterval = Duration.seconds(10)
+    /// The content of one of the two resize conditions.
+    struct Condition: Hashable, Sendable {
+        /// The generation of the pod that asked for the resize.
+        var generation: Int64
+        var reason = ""
+        var message = ""
+    }
 
-    private(set) var status = CoreV1.PodResizeStatus.unset
-    private(set) var retryAt: Instant?
-    /// The pod with the resources that it asks for, until they are allocated.
-    private var proposed: CoreV1.Pod?
-    private var isAwaitingAdmission = false
-    /// The pod's cgroup does not have the allocated resources yet.
+    /// A deferred resize is retried whenever a pod frees resources, and at this interval in case the node has grown.
+    private static let admissionInterval = Duration.seconds(30)
+    private static let backOff = BackOff(initial: .seconds(1), max: .seconds(10))
+
+    private(set) var pending: Condition?
+    private(set) var inProgress: Condition?
+    /// True from a change of the wanted size until admission has answered.
+    private(set) var isUndecided = false
+    /// The pod-level `allocatedResources` and `resources` of the status.
+    private(set) var totals: Totals
+    private(set) var wanted: CoreV1.Pod
+    /// The last request for admission, until it is answered. Answers to earlier ones may come before.
+    private var asked: CoreV1.Pod?
+    private var askAt: Instant?
+    private var allocated: CoreV1.PodSpec
+    private var actuated: CoreV1.PodSpec
+    /// True until the pod's cgroup has the allocated size. After a failure it may have neither of the sizes.
     private var isCgroupStale = false
-    private var isApplying = false
+    /// The size that is being actuated.
+    private var applying: CoreV1.PodSpec?
+    private var applyAt: Instant?
+    private var backOff = Self.backOff
 
-    /// Records the resources that a new spec asks for, if they differ from the allocated ones.
-    /// - Returns: the new pod, but with the currently allocated resources.
-    mutating func propose(_ wanted: CoreV1.Pod, allocated: DesiredPod) -> CoreV1.Pod {
-        let granted = Self.replaceResources(of: wanted) { allocated.container($0)?.resources }
-        if granted.spec == wanted.spec {
-            self.proposed = nil
-            if !self.isCgroupStale { self.status = .unset }
-        } else if self.proposed?.spec != wanted.spec {
-            self.proposed = wanted
-            self.status = .unset
-            self.retryAt = nil
+    /// - Parameter pod: the pod with its allocated size.
+    init(_ pod: CoreV1.Pod) {
+        (self.wanted, self.allocated, self.actuated) = (pod, pod.spec, pod.spec)
+        self.totals = Totals(allocated: pod.spec, actuated: pod.spec)
+        for condition in pod.status.conditions {
+            let content = Condition(
+                generation: condition.observedGeneration,
+                reason: condition.reason,
+                message: condition.message
+            )
+            if condition.type == .podResizePending { (self.pending, self.isUndecided) = (content, true) }
+            if condition.type == .podResizeInProgress { (self.inProgress, self.isCgroupStale) = (content, true) }
         }
-        return granted
     }
 
-    /// Asks for admission and applies what was admitted.
-    /// - Returns: the containers that are to be restarted for it now.
-    mutating func plan(_ changes: [Change], now: Instant, into actions: inout [PodAction]) -> [ObservedContainer] {
-        guard self.retryAt ?? now <= now else { return [] }
-        if let proposed = self.proposed, !self.isAwaitingAdmission, self.status != .infeasible {
-            self.isAwaitingAdmission = true
-            actions.append(.admitResize(proposed))
-        }
-        guard !self.isApplying else { return [] }
-        let lasting = changes.filter { !$0.needsRestart }.map(\.container.name)
-        if self.isCgroupStale || !lasting.isEmpty {
-            self.isApplying = true
-            actions.append(.applyResources(containers: lasting))
-            return []
-        }
-        if self.proposed == nil, changes.isEmpty { self.status = .unset }
-        return changes.map(\.container)
+    var dueMoments: [Instant?] { [self.askAt, self.applyAt] }
+
+    /// True while no container may start, because the pod's cgroup may be too small for it. A resize that has failed
+    /// holds nothing up.
+    var holdsStarts: Bool { self.applying != nil || (self.isCgroupStale && self.applyAt == nil) }
+
+    // MARK: Admission
+
+    /// Records a new version of the pod.
+    /// - Returns: that version with the allocated size.
+    mutating func propose(_ pod: CoreV1.Pod) -> CoreV1.Pod {
+        if !pod.spec.hasSize(of: self.wanted.spec) { (self.isUndecided, self.asked) = (true, nil) }
+        self.wanted = pod
+        return self.allocatedPod
     }
 
-    /// - Returns: the pod with its new resources if the resize was granted; otherwise nil.
-    mutating func receive(_ admission: Admission, of asked: CoreV1.Pod, now: Instant) -> CoreV1.Pod? {
-        self.isAwaitingAdmission = false
-        // The answer is ignored if the spec has changed again in the meantime.
-        guard let proposed = self.proposed, proposed.spec == asked.spec else { return nil }
+    private var allocatedPod: CoreV1.Pod {
+        var pod = self.wanted
+        pod.spec = pod.spec.withSize(of: self.allocated)
+        return pod
+    }
+
+    /// Asks for the wanted size. A return to the allocated size is asked for too, which withdraws a deferred resize.
+    mutating func planAdmission(now: Instant, into actions: inout [PodAction]) {
+        guard self.asked == nil, self.isUndecided || (self.askAt.map { $0 <= now } ?? false) else { return }
+        (self.asked, self.askAt) = (self.wanted, nil)
+        actions.append(.admitResize(self.wanted))
+    }
+
+    /// Takes an answer. Even a grant that is no longer wanted counts, so that pod and node agree on the allocation.
+    /// - Returns: the pod with its new size, if the allocation has changed.
+    mutating func receive(_ admission: Admission, of pod: CoreV1.Pod, now: Instant, into actions: inout [PodAction])
+        -> CoreV1.Pod?
+    {
+        if self.asked == pod { (self.asked, self.isUndecided) = (nil, false) }
+        var condition = Condition(generation: pod.metadata.generation)
+        let cause: String
+        self.askAt = nil
         switch admission {
         case .granted:
-            self.proposed = nil
-            self.status = .inProgress
-            self.isCgroupStale = true
-            return proposed
-        case .deferred:
-            self.status = .deferred
-            self.retryAt = now + Self.retryInterval
-        case .infeasible: self.status = .infeasible
+            self.pending = nil
+            guard !pod.spec.hasSize(of: self.allocated) else { return nil }
+            (self.allocated, self.inProgress, self.isCgroupStale) = (pod.spec, condition, true)
+            (self.applyAt, self.backOff) = (nil, Self.backOff)
+            self.totals = Totals(allocated: self.allocated, actuated: self.actuated)
+            actions.append(.event(.normal("ResizeStarted", condition.eventMessage("started", pod.spec))))
+            return self.allocatedPod
+        case .deferred(let check, let message):
+            (cause, condition.reason, condition.message) = (check, "Deferred", message)
+            self.askAt = now + Self.admissionInterval
+        case .infeasible(let message):
+            (cause, condition.reason, condition.message) = ("Infeasible", "Infeasible", message)
         }
+        if self.pending?.reason != condition.reason || self.pending?.generation != condition.generation {
+            actions.append(.event(.warning("Resize\(condition.reason)", condition.eventMessage(cause, pod.spec))))
+        }
+        self.pending = condition
         return nil
     }
 
+    // MARK: Actuation
+
+    /// Takes the next step of a resize in progress. Containers that need a restart stop first, since they might not fit
+    /// into the pod's new cgroup. Then the cgroups change, and then those containers start again.
+    /// - Parameter isBusy: true while a container is being started or stopped.
+    /// - Returns: the containers to stop now.
+    mutating func planActuation(_ changes: [Change], isBusy: Bool, now: Instant, into actions: inout [PodAction])
+        -> [ObservedContainer]
+    {
+        guard let condition = self.inProgress, !self.isUndecided, self.applying == nil, self.applyAt ?? now <= now
+        else { return [] }
+        let restarts = changes.filter(\.needsRestart).map(\.container)
+        guard restarts.isEmpty, !isBusy else { return restarts }
+        guard self.isCgroupStale || !changes.isEmpty else {
+            self.inProgress = nil
+            let message = Condition(generation: condition.generation).eventMessage("completed", self.allocated)
+            actions.append(.event(.normal("ResizeCompleted", message)))
+            return []
+        }
+        var request = ResizeRequest(containers: changes.map(\.container.name))
+        for change in changes { request.loweredMemory[change.container.name] = change.loweredMemory }
+        request.loweredPodMemory = Self.lowered(
+            from: self.actuated.enforcedLimits["memory"],
+            to: self.allocated.enforcedLimits["memory"]
+        )
+        (self.applying, self.applyAt) = (self.allocated, nil)
+        actions.append(.applyResources(request))
+        return []
+    }
+
     mutating func didApply(_ result: Result<Void, OperationError>, now: Instant, into actions: inout [PodAction]) {
-        self.isApplying = false
+        guard let applied = self.applying.take(), var condition = self.inProgress else { return }
+        let isCurrent = applied.hasSize(of: self.allocated)
         switch result {
-        case .success: self.isCgroupStale = false
+        case .success:
+            (self.actuated, self.isCgroupStale) = (applied, !isCurrent)
+            self.totals = Totals(allocated: self.allocated, actuated: applied)
         case .failure(let error):
-            self.retryAt = now + Self.retryInterval
-            actions.append(.event(.warning("FailedResize", "error resizing pod: \(error)")))
+            guard isCurrent else { return }
+            self.backOff.advance(failure: now, now: now)
+            self.applyAt = self.backOff.retry(after: now)
+            (condition.reason, condition.message) = ("Error", error.description)
+            guard condition != self.inProgress else { return }
+            self.inProgress = condition
+            actions.append(.event(.warning("ResizeError", condition.eventMessage("error", applied))))
         }
     }
 
-    /// A pod that an earlier kubelet has started, with the resources that its status says its containers have.
-    static func asStarted(_ pod: CoreV1.Pod) -> CoreV1.Pod {
-        let statuses = pod.status.containerStatuses + pod.status.initContainerStatuses
-        return Self.replaceResources(of: pod) { name in
-            let resources = statuses.first { $0.name == name && !$0.containerID.isEmpty }?.resources
-            // The API server validates the amounts in a spec, but not those in a status.
-            let amounts = [resources?.requests, resources?.limits].compactMap { $0 }.flatMap(\.values)
-            return amounts.contains { $0.amount.sign < 0 } ? nil : resources
-        }
-    }
-
-    /// Returns the pod with each container's resources replaced by those that `resources` returns for its name, if any.
-    private static func replaceResources(
-        of pod: CoreV1.Pod,
-        with resources: (String) -> CoreV1.ResourceRequirements?
-    ) -> CoreV1.Pod {
-        func replaced(_ container: CoreV1.Container) -> CoreV1.Container {
-            var container = container
-            if let known = resources(container.name) { container.resources = known }
-            return container
-        }
-        var pod = pod
-        pod.spec.containers = pod.spec.containers.map(replaced)
-        pod.spec.initContainers = pod.spec.initContainers.map(replaced)
-        return pod
+    /// Returns a new limit in bytes if it is lower than the old one, or there was none.
+    private static func lowered(from old: Quantity?, to new: Quantity?) -> Int64? {
+        guard let new, old.map({ new < $0 }) ?? true else { return nil }
+        return new.value
     }
 }

@@ -47,8 +47,9 @@ final class CPUManager: Sendable {
     // MARK: Giving out
 
     /// The number of exclusive CPUs for a container: in a Guaranteed pod its CPU request, if that is an integer.
+    /// Pods with pod-level resources get none.
     static func request(of container: CoreV1.Container, in pod: CoreV1.Pod) -> Int {
-        guard CoreV1.PodQOSClass.of(pod.spec) == .guaranteed else { return 0 }
+        guard CoreV1.PodQOSClass.of(pod.spec) == .guaranteed, !pod.spec.hasPodLevelResources else { return 0 }
         let resources = container.resources
         let milli = (resources.requests["cpu"] ?? resources.limits["cpu"])?.amount.milliValue ?? 0
         return milli % 1000 == 0 ? Int(milli / 1000) : 0
@@ -108,6 +109,11 @@ final class CPUManager: Sendable {
     /// The CPUs that a container runs on: its own, or those that are shared.
     func cpus(for container: String, of uid: String) -> CPUSet {
         self.state.withLock { $0.exclusive[uid]?[container] ?? $0.shared }
+    }
+
+    /// The CPUs that a container has for itself; nil if it shares.
+    func exclusiveCPUs(of container: String, in uid: String) -> CPUSet? {
+        self.state.withLock { $0.exclusive[uid]?[container] }
     }
 
     /// Returns a pod's exclusive CPUs to the shared pool. A pod without any is not an error.
@@ -172,5 +178,14 @@ final class CPUManager: Sendable {
             )
         }
         return state
+    }
+}
+
+extension Kubelet.Configuration {
+    /// True if the cgroup of these containers gets a CFS quota. Exclusive CPUs are limit enough, and a quota would only
+    /// throttle them.
+    func enforcesCPULimit(of containers: [CoreV1.Container], in pod: CoreV1.Pod) -> Bool {
+        let hasExclusiveCPUs = self.givesOutCPUs && containers.contains { CPUManager.request(of: $0, in: pod) > 0 }
+        return self.enforcesCPULimits && !hasExclusiveCPUs
     }
 }

@@ -9,10 +9,10 @@ internal import Wire
 ///
 /// State: `Mutex`; runners run as children of `run`.
 final class PodManager: Sendable {
-    /// An admission request: of a new pod, or of a resize.
+    /// An occasion for admission.
     private enum Request: Sendable {
         case pod(PodRunner)
-        case resize(PodRunner, CoreV1.Pod)
+        case change(PodRunner.Change)
     }
 
     private let tools: PodTools
@@ -37,17 +37,14 @@ final class PodManager: Sendable {
         await withDiscardingTaskGroup { group in
             // The admitted pods that have not terminated. Admission is serial, so that no resource is granted twice.
             var present: [PodRunner] = []
-            // The pods with granted resizes, which their runners may not have seen yet.
-            var resized: [String: CoreV1.Pod] = [:]
+            var resizes = ResizeQueue()
             for await request in self.requests {
                 present.removeAll { !self.hasRunner(uid: $0.uid) || !$0.takesRoom }
-                resized = resized.filter { uid, _ in present.contains { $0.uid == uid } }
-                func others(than runner: PodRunner) -> [CoreV1.Pod] {
-                    present.filter { $0 !== runner }.map { resized[$0.uid] ?? $0.pod }
-                }
+                resizes.retain { uid in present.contains { $0.uid == uid } }
                 switch request {
                 case .pod(let runner):
-                    let refusal = await self.admission.refusal(of: runner.pod, beside: others(than: runner))
+                    let others = present.map { resizes.allocated($0.pod) }
+                    let refusal = await self.admission.refusal(of: runner.pod, beside: others)
                     if refusal == nil { present.append(runner) }
                     // A rejection would leave a dead pod behind, and its controller would only send the next one.
                     if self.admission.shutdown.holdsNewPods { runner.send(.suspended(grace: nil)) }
@@ -56,13 +53,29 @@ final class PodManager: Sendable {
                         await self.deleteIfSkipped(uid: runner.uid)
                         if !Task.isCancelled { self.forget(runner) }
                     }
-                case .resize(let runner, let pod):
-                    let answer = await self.admission.answer(toResizeOf: pod, beside: others(than: runner))
-                    if answer == .granted { resized[runner.uid] = pod }
-                    runner.send(.resizeAdmission(pod, answer))
+                case .change(let change): await self.admitResizes(&resizes, among: present, after: change)
                 }
             }
             group.cancelAll()
+        }
+    }
+
+    /// Answers a request for a resize, and those deferred ones for which there is room now.
+    private func admitResizes(_ queue: inout ResizeQueue, among present: [PodRunner], after change: PodRunner.Change)
+        async
+    {
+        let trigger =
+            switch change {
+            case .resize(let pod): queue.add(pod) ? "periodic_retry" : "pod_resized"
+            case .terminated: "pod_terminated"
+            case .removed: "pods_removed"
+            }
+        guard !queue.isEmpty else { return }
+        for decision in await self.admission.decide(&queue, among: present.map(\.pod)) {
+            if decision.wasDeferred, decision.admission == .granted {
+                self.tools.context.counters.lifecycle.acceptedDeferredResizes.add(to: [trigger])
+            }
+            self.send(.resizeAdmission(decision.pod, decision.admission), uid: decision.pod.metadata.uid)
         }
     }
 
@@ -86,7 +99,7 @@ final class PodManager: Sendable {
         self.references?.require(references, for: pod.metadata)
         let (runner, isNew) = self.runners.withLock { runners -> (PodRunner, Bool) in
             if let runner = runners[pod.metadata.uid] { return (runner, false) }
-            let runner = PodRunner(pod, tools: self.tools) { self.door.yield(.resize($0, $1)) }
+            let runner = PodRunner(pod, tools: self.tools) { self.door.yield(.change($0)) }
             runners[pod.metadata.uid] = runner
             return (runner, true)
         }
@@ -121,6 +134,11 @@ final class PodManager: Sendable {
     func referencesChanged(uids: Set<String>) {
         let concerned = self.runners.withLock { runners in uids.sorted().compactMap { runners[$0] } }
         for runner in concerned { runner.send(.referencesChanged) }
+    }
+
+    /// Has the statuses of the given pods computed again, after a change that their machines do not see.
+    func refreshStatuses(uids: Set<String>) {
+        for uid in uids.sorted() { self.send(.timer, uid: uid) }
     }
 
     /// Passes the API server's current mirror pod to the runner of its static pod.

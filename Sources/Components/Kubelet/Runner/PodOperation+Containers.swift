@@ -57,12 +57,8 @@ extension PodOperation {
     private func create(_ container: CoreV1.Container, _ request: StartRequest) async throws -> String {
         for id in request.replacing { try? await self.cri.removeContainer(id) }
         try await self.checkUser(of: container)
-        let names = ReferencedObjects.environment(of: container)
-        let references = try await self.references(names, withServices: true)
+        let environment = try await self.environment(of: container)
         let work = GuardedWork(pod: self.pod)
-        let environment = try work.run {
-            try EnvironmentBuilder(fields: self.fields, references: references).build(container)
-        }
         let files = ContainerFiles(
             pod: self.pod,
             container: container,
@@ -99,22 +95,43 @@ extension PodOperation {
             builder.users = sandboxConfig.linux.securityContext.namespaceOptions.usernsOptions
         }
         builder.filtersAllCalls = self.context.configuration.filtersAllCalls
-        builder.enforcesCPULimits = self.context.configuration.enforcesCPULimits
+        builder.enforcesCPULimits = self.context.configuration.enforcesCPULimit(of: [container], in: self.pod)
         if let resources = self.tools.resources {
             builder.devices = try await resources.devices.prepare(container, of: self.pod)
             builder.cpus = resources.cpus?.cpus(for: container.name, of: self.pod.metadata.uid)
         }
         builder.devices.add(names: try await self.tools.claims?.cdiDevices(of: container, in: self.pod) ?? [])
         let config = try work.run { try builder.build() }
+        return try await self.create(config, in: request.sandboxID, sandboxConfig)
+    }
+
+    private func create(
+        _ config: CRI.ContainerConfig,
+        in sandboxID: String,
+        _ sandboxConfig: CRI.PodSandboxConfig
+    ) async throws(StartFailure) -> String {
+        let counters = self.context.counters
+        let images = config.mounts.count { $0.hostPath.isEmpty }
+        counters.imageVolumes.add(images, to: [])
         do throws(CRIError) {
-            return try await self.cri.createContainer(
-                in: request.sandboxID,
-                config,
-                sandboxConfig: sandboxConfig
-            )
+            let id = try await self.cri.createContainer(in: sandboxID, config, sandboxConfig: sandboxConfig)
+            counters.mountedImageVolumes.add(images, to: [])
+            return id
         } catch {
+            if error.message.contains("ImageVolumeMountFailed") { counters.failedImageVolumes.add(images, to: []) }
             throw StartFailure(.create, error.message)
         }
+    }
+
+    private func environment(of container: CoreV1.Container) async throws -> EnvironmentBuilder.Variables {
+        let references = try await self.references(ReferencedObjects.environment(of: container), withServices: true)
+        var builder = EnvironmentBuilder(fields: self.fields, references: references)
+        let selectors = container.env.compactMap { $0.valueFrom?.fileKeyRef }
+        if !selectors.isEmpty {
+            let volumes = self.shared.volumePlaces.withLock { $0 }
+            builder.files = try await FileThreads.run { try EnvironmentFile.read(selectors, volumes: volumes) }
+        }
+        return try GuardedWork(pod: self.pod).run { try builder.build(container) }
     }
 
     /// Returns the runtime's ID of an ephemeral container's target container; nil if it names none.
@@ -194,9 +211,8 @@ enum HostsFile {
             "fe00::1\tip6-allnodes",
             "fe00::2\tip6-allrouters",
         ]
-        let subdomain = pod.spec.subdomain
-        let full = "\(hostname).\(subdomain).\(pod.metadata.namespace).svc.\(clusterDomain)"
-        let names = subdomain.isEmpty ? hostname : "\(full)\t\(hostname)"
+        let domain = SandboxConfigBuilder.domain(of: pod, in: clusterDomain)
+        let names = domain.map { "\(hostname).\($0)\t\(hostname)" } ?? hostname
         lines += ips.map { "\($0)\t\(names)" }
         return (lines + Self.aliases(pod)).joined(separator: "\n") + "\n"
     }

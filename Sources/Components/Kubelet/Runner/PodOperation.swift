@@ -14,6 +14,8 @@ struct PodOperation: Sendable {
         let tokens = PodTokens()
         /// The host paths of the pod's volumes, by name.
         let volumePlaces = Mutex<[String: String]>([:])
+        /// The ID of the image that each container was last allowed to use, so that its restart needs no Secret.
+        let allowedImages = Mutex<[String: String]>([:])
     }
 
     let tools: PodTools
@@ -43,13 +45,14 @@ struct PodOperation: Sendable {
         case .removeContainers(let ids):
             for id in ids { await self.removeSurplus(id) }
             return .containersRemoved(ids: ids)
+        case .resetContainers(let ids): return await self.reset(ids)
         case .removeFromRuntime(let containers, let sandboxes):
             return .podRemovedFromRuntime(await self.remove(containers, sandboxes))
         case .probe(let name, let id, let kind):
             let outcome = await self.probe(name, id: id, kind: kind)
             self.count(outcome, of: kind, name)
             return .probed(container: name, id: id, kind, outcome)
-        case .applyResources(let names): return await self.applyResources(names)
+        case .applyResources(let request): return await self.applyResources(request)
         case .admitResize, .deleteObject, .event, .wake: return nil
         }
     }
@@ -88,6 +91,8 @@ struct PodOperation: Sendable {
     }
 
     private func runSandbox(_ attempt: UInt32) async -> Result<ObservedSandbox, OperationError> {
+        let hasOwnUsers = self.pod.spec.hostUsers == false
+        if hasOwnUsers { self.context.counters.userNamespaces.add(to: []) }
         do {
             let paths = self.paths
             _ = try await FileThreads.run { try paths.openLogs() }
@@ -95,12 +100,14 @@ struct PodOperation: Sendable {
             try await self.prepareClaims()
             let builder = try await self.sandboxBuilder()
             let config = GuardedWork(pod: self.pod).run { builder.build(attempt: attempt) }
+            try builder.checkHostname()
             let handler = try await self.runtimeHandler()
-            if self.pod.spec.hostUsers == false { try await self.checkUsers(of: handler) }
+            if hasOwnUsers { try await self.checkUsers(of: handler) }
             let id = try await self.cri.runPodSandbox(config, handler: handler)
             let status = try await self.cri.podSandboxStatus(id)
             return .success(CRIObserver.sandbox(status, nodeIPs: self.context.node.ips))
         } catch {
+            if hasOwnUsers { self.context.counters.failedUserNamespaces.add(to: []) }
             return .failure(OperationError("\(error)"))
         }
     }
@@ -116,14 +123,14 @@ struct PodOperation: Sendable {
     }
 
     private func prepareClaims() async throws {
-        guard !self.pod.spec.resourceClaims.isEmpty else { return }
+        guard self.pod.usesClaims else { return }
         do {
             guard let claims = self.tools.claims else {
-                throw OperationError("the kubelet's feature gate DynamicResourceAllocation is off")
+                throw OperationError("ResourceClaims need an API server")
             }
             try await claims.prepare(self.pod)
         } catch {
-            let message = "Failed to prepare dynamic resources: \(error)"
+            let message = "Failed to prepare dynamic resources: prepare dynamic resources: \(error)"
             self.tools.cluster.record(.warning("FailedPrepareDynamicResources", message), about: self.pod)
             throw error
         }
@@ -142,7 +149,8 @@ struct PodOperation: Sendable {
     private func checkUsers(of handler: String) async throws {
         let handlers = try await self.cri.status().runtimeHandlers
         guard !(handlers.first { $0.name == handler }?.features.userNamespaces ?? false) else { return }
-        throw OperationError("RuntimeClass handler \"\(handler)\" does not support user namespaces")
+        let subject = handler.isEmpty ? "runtime" : "RuntimeClass handler \"\(handler)\""
+        throw OperationError("can't set `spec.hostUsers: false`, \(subject) does not support user namespaces")
     }
 
     private func stopSandbox(_ id: String) async -> Result<Void, OperationError> {
@@ -174,6 +182,23 @@ struct PodOperation: Sendable {
         } catch {
             return .failure(OperationError("\(error)"))
         }
+    }
+
+    /// Removes containers for a restart of the whole pod, and tries until that has worked.
+    private func reset(_ ids: [String]) async -> PodInput? {
+        while case .failure(let error) = await self.remove(ids, []) {
+            self.context.logger.failed(to: "remove containers for a restart", self.name, cause: error)
+            guard (try? await self.context.clock.sleep(for: .seconds(1))) != nil else { return nil }
+        }
+        self.context.logger.succeeded(to: "remove containers for a restart", self.name)
+        // Each log stays for `logs --previous`. The one before it has no container left with which it would be removed.
+        for container in self.snapshot.observation.containers
+        where ids.contains(container.id) && container.restartCount > 0 {
+            let name = ContainerConfigBuilder.logPath(container.name, restartCount: container.restartCount - 1)
+            let log = "\(self.paths.logs)/\(name)"
+            try? await FileThreads.run { try ContainerLogRotation.removeAll(log) }
+        }
+        return .containersRemoved(ids: ids)
     }
 
     /// Removes a container that others of its name have replaced, with its logs.

@@ -10,6 +10,13 @@ internal import Wire
 ///
 /// State: the machine belongs to `run`; what tasks share lies in `Mutex`es.
 final class PodRunner: Sendable {
+    /// A change in the room that a pod needs on the node.
+    enum Change: Sendable {
+        /// The pod asks for another size; the outcome comes as an input.
+        case resize(CoreV1.Pod)
+        case terminated, removed
+    }
+
     let uid: String
     private let tools: PodTools
     private let inputs: AsyncStream<PodInput>
@@ -21,20 +28,21 @@ final class PodRunner: Sendable {
     private let shown: Mutex<CoreV1.Pod>
     /// True if the Pod object is gone, so that it cannot be written and the node may no longer ask for it.
     private let isGone = Mutex(false)
-    /// Requests resize admission; the outcome comes as an input.
-    private let admitResize: @Sendable (PodRunner, CoreV1.Pod) -> Void
+    private let report: @Sendable (Change) -> Void
+    /// The last known health of each container's devices, which stays in the status after they are given back.
+    private let deviceHealth = Mutex<[String: [CoreV1.ResourceStatus]]>([:])
     /// The state machine's next wake-up time.
     private let wakeAt = Mutex<Instant?>(nil)
 
     init(
         _ pod: CoreV1.Pod,
         tools: PodTools,
-        admitResize: @escaping @Sendable (PodRunner, CoreV1.Pod) -> Void = { _, _ in }
+        report: @escaping @Sendable (Change) -> Void = { _ in }
     ) {
         self.uid = pod.metadata.uid
         self.first = pod
         self.tools = tools
-        self.admitResize = admitResize
+        self.report = report
         self.shown = Mutex(pod)
         (self.inputs, self.inbox) = AsyncStream.makeStream()
         // The pod is the first input, ahead of any change that arrives while it waits for admission.
@@ -50,6 +58,7 @@ final class PodRunner: Sendable {
         if case .removed = input, !StaticPod.isStatic(self.first) {
             self.isGone.withLock { $0 = true }
             self.statuses.update { $0.vanished() }
+            self.report(.removed)
         }
         self.inbox.yield(input)
     }
@@ -66,7 +75,7 @@ final class PodRunner: Sendable {
     func run(refusal: PodEnd?) async {
         var work = GuardedWork(pod: self.first)
         var machine = work.run { PodMachine(pod: self.first, node: self.context.node, now: self.context.clock.now()) }
-        if let refusal { self.send(.ended(refusal)) } else { await self.admit() }
+        if let refusal { self.send(.ended(refusal)) } else { await self.admit(machine.pod) }
         var failures = PodFailureLog(pod: self.name, logger: self.context.logger)
         defer { failures.close() }
         // A pod that ran before the kubelet did is not started by it.
@@ -74,7 +83,11 @@ final class PodRunner: Sendable {
         await withDiscardingTaskGroup { group in
             group.addTask { await self.showStatus() }
             for await input in self.inputs {
-                if case .desired(let pod) = input { work = GuardedWork(pod: pod) }
+                if case .desired(let pod) = input {
+                    work = GuardedWork(pod: pod)
+                    self.context.counters.lifecycle.countResizes(from: machine.resize.wanted.spec, to: pod.spec)
+                }
+                let before = machine.status
                 let actions = work.run {
                     work.passFailPoint()
                     return machine.handle(input, now: self.context.clock.steady(), wall: self.context.clock.now())
@@ -82,6 +95,8 @@ final class PodRunner: Sendable {
                 failures.note(input, actions)
                 let snapshot = PodSnapshot(machine)
                 self.shown.withLock { $0 = snapshot.shown }
+                self.context.counters.lifecycle.countExits(from: before, to: snapshot.status)
+                if snapshot.status.isOver, !before.isOver { self.report(.terminated) }
                 if let since = pendingSince, snapshot.status.phase == .running {
                     self.context.counters.podStarts.record(self.context.clock.steady() - since)
                     pendingSince = nil
@@ -97,11 +112,11 @@ final class PodRunner: Sendable {
     }
 
     /// Allocates the pod's exclusive CPUs and devices, or rejects the pod if that fails.
-    private func admit() async {
-        let isGoing = self.first.metadata.deletionTimestamp != nil || self.first.status.isOver
+    private func admit(_ pod: CoreV1.Pod) async {
+        let isGoing = pod.metadata.deletionTimestamp != nil || pod.status.isOver
         guard !isGoing else { return }
-        if let refusal = await self.tools.resources?.admit(self.first) { return self.send(.ended(refusal)) }
-        await self.tools.cgroups?.admit(self.first)
+        if let refusal = await self.tools.resources?.admit(pod) { return self.send(.ended(refusal)) }
+        await self.tools.cgroups?.admit(pod)
     }
 
     /// Releases the pod's exclusive CPUs and devices, and its weight in the QoS cgroup.
@@ -114,7 +129,7 @@ final class PodRunner: Sendable {
         switch action {
         case .event(let event): self.tools.cluster.record(event, about: snapshot.pod)
         case .deleteObject: self.statuses.update { $0.requestDeletion() }
-        case .admitResize(let pod): self.admitResize(self, pod)
+        case .admitResize(let pod): self.report(.resize(pod))
         case .wake(let at): self.wake(at: at, in: &group)
         default:
             // Probes have high priority, because a delay in the kubelet says nothing about the container.
@@ -163,8 +178,25 @@ final class PodRunner: Sendable {
             if case .desired(let pod) = input, !StaticPod.isStatic(pod), !self.isGone.withLock({ $0 }) {
                 manager.observe(pod)
             }
-            if machine.isStatusKnown { manager.report(machine.status) }
+            if machine.isStatusKnown { manager.report(self.statusWithDeviceHealth(machine)) }
         }
+    }
+
+    private func statusWithDeviceHealth(_ machine: PodMachine) -> CoreV1.PodStatus {
+        let (pod, devices) = (machine.pod, self.tools.resources?.devices.ledger)
+        if pod.usesClaims || devices?.assignments.isEmpty == false {
+            for container in pod.spec.containers {
+                var health = devices?.health(of: DeviceLedger.Holder(uid: self.uid, container: container.name)) ?? []
+                health += self.tools.claims?.health(of: container, in: pod) ?? []
+                if !health.isEmpty { self.deviceHealth.withLock { [health] in $0[container.name] = health } }
+            }
+        }
+        var status = machine.status
+        for (name, health) in self.deviceHealth.withLock({ $0 }) {
+            guard let index = status.containerStatuses.firstIndex(where: { $0.name == name }) else { continue }
+            status.containerStatuses[index].allocatedResourcesStatus = health
+        }
+        return status
     }
 
     /// Writes the pod's status until the pod has ended, and then deletes its object.

@@ -28,6 +28,7 @@ struct ConfigurationEndpoint {
             "cgroupRoot": .string(configuration.cgroupRoot),
             "cgroupsPerQOS": .bool(configuration.groupsPods),
             "cgroupDriver": .string(configuration.cgroupDriver.rawValue),
+            "crashLoopBackOff": ["maxContainerRestartPeriod": Self.text(configuration.crashBackOffMax)],
             "cpuCFSQuota": .bool(configuration.enforcesCPULimits),
             "singleProcessOOMKill": .bool(configuration.killsSingleProcessForMemory),
             "podPidsLimit": .integer(configuration.podProcessesMax),
@@ -48,6 +49,7 @@ struct ConfigurationEndpoint {
             "topologyManagerScope": .string(configuration.topologyScope.rawValue),
             "enableDebuggingHandlers": .bool(true),
         ]
+        for member in self.isolation.members { fields[member.key] = member.value }
         for (name, amounts) in [
             ("kubeReserved", configuration.kubeReserved), ("systemReserved", configuration.systemReserved),
         ] where !amounts.isEmpty {
@@ -70,6 +72,16 @@ struct ConfigurationEndpoint {
         if !features.isEmpty { fields["featureGates"] = .object(JSONObject(features)) }
         if let path = configuration.podManifestPath { fields["staticPodPath"] = .string(path) }
         return .object(fields)
+    }
+
+    /// The settings that keep pods apart.
+    private var isolation: JSONObject {
+        [
+            "failCgroupV1": .bool(self.configuration.refusesCgroupV1),
+            "imagePullCredentialsVerificationPolicy": .string(self.configuration.imageVerification.rawValue),
+            "preloadedImagesVerificationAllowlist": .array(self.configuration.unverifiedImages.map { .string($0) }),
+            "userNamespaces": ["idsPerPod": .integer(self.configuration.userIDsPerPod)],
+        ]
     }
 
     private var enforcement: [JSONValue] {

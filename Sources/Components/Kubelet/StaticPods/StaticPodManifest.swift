@@ -8,8 +8,13 @@ internal import Wire
 enum StaticPodManifest {
     /// The pod as it runs on a node.
     /// - Throws: `OperationError` that says what is wrong with the text.
-    static func pod(_ bytes: [UInt8], path: String, nodeName: String, now: Instant) throws(OperationError) -> CoreV1.Pod
-    {
+    static func pod(
+        _ bytes: [UInt8],
+        path: String,
+        nodeName: String,
+        now: Instant,
+        features: FeatureGates = FeatureGates()
+    ) throws(OperationError) -> CoreV1.Pod {
         var pod: CoreV1.Pod
         do {
             let value = try YAMLReader.value(bytes)
@@ -44,6 +49,10 @@ enum StaticPodManifest {
             let problem = Validation.create(pod.underlying, pods).first
         {
             throw OperationError("\(path) holds an invalid pod: \(problem)")
+        }
+        // The pod would run unseen, because the API server refuses such a mirror pod.
+        if features.has(.preventStaticPodAPIReferences), let resource = pod.spec.firstAPIReference {
+            throw OperationError("\(path) holds an invalid pod: static pods may not reference \(resource)")
         }
         pod.spec.nodeName = nodeName
         return pod

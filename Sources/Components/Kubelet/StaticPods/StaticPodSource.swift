@@ -97,7 +97,10 @@ final class StaticPodSource: Sendable {
                 if self.context.configuration.sharesPodManifestPath, StaticPodFile(bytes) == .otherObjects {
                     return nil
                 }
-                return .success(try StaticPodManifest.pod(bytes, path: path, nodeName: nodeName, now: now))
+                let features = self.context.node.features
+                return .success(
+                    try StaticPodManifest.pod(bytes, path: path, nodeName: nodeName, now: now, features: features)
+                )
             } catch let error as OperationError {
                 return .failure(error)
             } catch {

@@ -9,7 +9,8 @@ struct PodConditions {
     let now: Instant
 
     private static let owned: [CoreV1.PodConditionType] = [
-        .podReadyToStartContainers, .initialized, .ready, .containersReady, .podScheduled,
+        .podReadyToStartContainers, .initialized, .ready, .containersReady, .podScheduled, .podResizePending,
+        .podResizeInProgress, .allContainersRestarting,
     ]
 
     /// Returns the `DisruptionTarget` condition for a pod that the kubelet terminates.
@@ -51,6 +52,33 @@ struct PodConditions {
             self.condition(.podScheduled, isTrue: true),
         ]
         return own + self.previous.filter { !Self.owned.contains($0.type) }
+    }
+
+    /// Returns the conditions of a resize, which exist only while they are true.
+    func make(for resize: PodResize) -> [CoreV1.PodCondition] {
+        let contents: [(CoreV1.PodConditionType, PodResize.Condition?)] = [
+            (.podResizePending, resize.pending), (.podResizeInProgress, resize.inProgress),
+        ]
+        return contents.compactMap { type, content in
+            guard let content else { return nil }
+            var condition = self.condition(type, isTrue: true, reason: content.reason, message: content.message)
+            if !self.previous.contains(where: { $0.type == type && $0.reason == content.reason }) {
+                condition.lastTransitionTime = MetaV1.Time(self.now)
+            }
+            condition.lastProbeTime = condition.lastTransitionTime
+            condition.observedGeneration = content.generation
+            return condition
+        }
+    }
+
+    /// Returns the condition of a pod that has a `RestartAllContainers` rule.
+    func restarting(_ isUnderWay: Bool, phase: CoreV1.PodPhase) -> CoreV1.PodCondition {
+        let type = CoreV1.PodConditionType.allContainersRestarting
+        if phase == .succeeded { return self.condition(type, isTrue: false, reason: "PodCompleted") }
+        if phase == .failed { return self.condition(type, isTrue: false, reason: "PodFailed") }
+        guard isUnderWay else { return self.condition(type, isTrue: false) }
+        let message = "container exited with restart policy rule"
+        return self.condition(type, isTrue: true, reason: "RestartAllContainersStarted", message: message)
     }
 
     private struct Judgement {

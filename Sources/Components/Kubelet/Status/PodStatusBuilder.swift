@@ -22,6 +22,10 @@ struct PodStatusBuilder {
     let now: Instant
     /// True if the containers are stopped for a node shutdown. They are not ready then, even while they still run.
     var isSuspended = false
+    /// The restart of all containers; nil for a pod that has no rule for it.
+    var restart: PodRestart?
+    /// True if the spec asks for other resources than those of `pod`.
+    var isResizePending = false
 
     /// The sandbox that containers run in.
     private var sandbox: ObservedSandbox? {
@@ -69,6 +73,10 @@ struct PodStatusBuilder {
             initContainers: status.initContainerStatuses,
             containers: status.containerStatuses
         )
+        if let restart = self.restart {
+            let isCleared = PodRestart.containers(in: self.observation, tracks: self.tracks).isEmpty
+            status.conditions.append(conditions.restarting(restart.isUnderWay && !isCleared, phase: status.phase))
+        }
         return status
     }
 
@@ -125,7 +133,9 @@ struct PodStatusBuilder {
         status.imageID = latest.imageID
         status.containerID = "\(self.node.runtimeName)://\(latest.id)"
         status.restartCount = latest.restartCount
-        self.fillResources(&status, container: container, latest: latest, track: track)
+        status.user = latest.user
+        status.resources = latest.state == .running ? track.size?.own ?? container.resources : container.resources
+        status.allocatedResources = container.resources.requests
         if let before = self.observation.previous(to: latest) {
             status.lastState.terminated = self.terminated(before)
         } else if let old, old.containerID == status.containerID || old.containerID.isEmpty {
@@ -146,22 +156,6 @@ struct PodStatusBuilder {
             status.state.waiting = self.waiting(track)
         }
         return status
-    }
-
-    /// Fills in the feature-gated fields of a container status.
-    private func fillResources(
-        _ status: inout CoreV1.ContainerStatus,
-        container: CoreV1.Container,
-        latest: ObservedContainer,
-        track: ContainerTrack
-    ) {
-        let features = self.node.features
-        if features.has(.supplementalGroupsPolicy) { status.user = latest.user }
-        guard features.has(.inPlacePodVerticalScaling), track.role == .main || track.role == .sidecar else { return }
-        status.resources = latest.state == .running ? track.resources ?? container.resources : container.resources
-        if features.has(.inPlacePodVerticalScalingAllocatedStatus) {
-            status.allocatedResources = container.resources.requests
-        }
     }
 
     private func fillExited(
@@ -194,6 +188,14 @@ struct PodStatusBuilder {
         old: CoreV1.ContainerStatus?
     ) -> CoreV1.ContainerStatus {
         var status = status
+        // Nothing else would tell the next kubelet that the resources in the spec were not granted.
+        if self.isResizePending { status.resources = container.resources }
+        let isRestarting = self.restart?.isUnderWay == true
+        if track.role == .initial, !isRestarting, let sandbox = self.observation.sandboxes.first,
+            self.lifecycle.isInitialized(in: sandbox.id)
+        {
+            return Self.completed(status, old: old)
+        }
         if let old {
             // A container that has run and is gone counts as a restart, unless it will not run again.
             let comesAgain = !old.containerID.isEmpty && !self.isOver && !self.isLeaving
@@ -202,10 +204,28 @@ struct PodStatusBuilder {
             if old.state.running != nil {
                 status.lastState = Self.unknownEnd(when: "the pod was deleted.  The container used to be Running")
             }
+            if isRestarting, !old.containerID.isEmpty { status.lastState = Self.end(PodRestart.removal, exitCode: 137) }
             if self.isOver { status.state = status.lastState }
         }
-        if status.state.terminated == nil { status.state.waiting = self.waiting(track) }
+        if status.state.terminated == nil {
+            status.state.waiting = self.waiting(track, or: status.awaitsPodRestart ? PodRestart.removal : nil)
+        }
         return status
+    }
+
+    /// Returns the status of an init container that the runtime has lost after the pod was initialized.
+    private static func completed(_ status: CoreV1.ContainerStatus, old: CoreV1.ContainerStatus?)
+        -> CoreV1.ContainerStatus
+    {
+        var completed = old ?? status
+        (completed.resources, completed.allocatedResources) = (status.resources, [:])
+        (completed.ready, completed.started) = (true, false)
+        guard completed.state.terminated?.exitCode != 0 else { return completed }
+        let message =
+            "Unable to get init container status from container runtime and pod has been initialized, "
+            + "treat it as exited normally"
+        completed.state = Self.end(WaitingReason("Completed", message), exitCode: 0)
+        return completed
     }
 
     /// Returns a container's final status, because no container may be waiting in a terminated pod.
@@ -216,18 +236,23 @@ struct PodStatusBuilder {
     }
 
     private static func unknownEnd(when occasion: String) -> CoreV1.ContainerState {
+        let message = "The container could not be located when \(occasion)"
+        return Self.end(WaitingReason("ContainerStatusUnknown", message), exitCode: 137)
+    }
+
+    private static func end(_ reason: WaitingReason, exitCode: Int32) -> CoreV1.ContainerState {
         CoreV1.ContainerState {
             $0.terminated = CoreV1.ContainerStateTerminated {
-                $0.reason = "ContainerStatusUnknown"
-                $0.message = "The container could not be located when \(occasion)"
-                $0.exitCode = 137
+                $0.reason = reason.reason
+                $0.message = reason.message
+                $0.exitCode = exitCode
             }
         }
     }
 
-    private func waiting(_ track: ContainerTrack) -> CoreV1.ContainerStateWaiting {
+    private func waiting(_ track: ContainerTrack, or fallback: WaitingReason? = nil) -> CoreV1.ContainerStateWaiting {
         let usual = self.initContainers.isEmpty ? "ContainerCreating" : "PodInitializing"
-        let reason = self.problem(track) ?? WaitingReason(usual)
+        let reason = self.problem(track) ?? fallback ?? WaitingReason(usual)
         return CoreV1.ContainerStateWaiting {
             $0.reason = reason.reason
             $0.message = reason.message

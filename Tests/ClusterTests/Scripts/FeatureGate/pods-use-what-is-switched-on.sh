@@ -12,19 +12,22 @@ spec:
     image: martlet.local/hello:1
     command: [sh, -c, "trap exit TERM; while true; do sleep 0.2; done"]
     resources: {requests: {cpu: 100m, memory: 32Mi}, limits: {cpu: 200m, memory: 64Mi}}
-    volumeMounts: [{name: tools, mountPath: /tools}, {name: own, mountPath: /own}]
+    volumeMounts: [{name: tools, mountPath: /tools}, {name: own, mountPath: /own},
+      {name: tools, mountPath: /part, subPath: bin}]
 YAML
 k apply -f $D/pod.yaml; k wait --for=condition=Ready pod/p --timeout=120s
 echo "== users"
 k exec p -- sh -c 'id -u; read inside outside count </proc/self/uid_map
     [ $outside -gt 0 ] && echo $inside $count; echo x > /own/x && echo written'
-echo "== image"; k exec p -- busybox cmp /bin/busybox /tools/bin/busybox && echo same
+echo "== image"; k exec p -- busybox cmp /bin/busybox /tools/bin/busybox && k exec p -- test -x /part/busybox && echo same
 k exec p -- sh -c 'echo x > /tools/x' | grep -o 'Read-only file system'
 echo "== resize"
 resize() {
     k patch pod p --subresource=resize -p '{"spec":{"containers":[{"name":"c","resources":'"$1"'}]}}'
 }
-limits() { k get pod p -o jsonpath='{.status.containerStatuses[0].resources.limits.cpu} {.status.resize}'; }
+limits() {
+    k get pod p -o jsonpath='{.status.containerStatuses[0].resources.limits.cpu} {.status.conditions[*].reason}'
+}
 has() { [ "$(limits)" = "$1" ]; }
 resize '{"requests":{"cpu":"150m"},"limits":{"cpu":"400m","memory":"96Mi"}}'
 until_true has "400m "; limits; echo
@@ -38,7 +41,9 @@ for group in $(find /sys/fs/cgroup -type d -name "*$id*"); do
     done
 done | sort -u
 echo "== refused"
-resize '{"requests":{"cpu":"900"},"limits":{"cpu":"1000"}}' >/dev/null
-until_true has "400m Infeasible"; limits; echo
+resize '{"requests":{"memory":"8Ki"},"limits":{"memory":"8Ki"}}' >/dev/null
+until_true has "400m Error"; k get pod p -o json | grep -o 'cannot decrease memory limits'
+resize '{"limits":{"cpu":"150m","memory":"48Mi"}}' >/dev/null
+until_true has "150m "; limits; echo
 resize '{"limits":{"memory":null}}' | grep -o 'resource limits cannot be removed'
 echo "== api"; k get --raw /api/v1 | grep -o 'pods/resize'

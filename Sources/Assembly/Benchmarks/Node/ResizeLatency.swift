@@ -1,0 +1,54 @@
+internal import KubernetesAPI
+internal import KubernetesClient
+internal import Linux
+internal import Wire
+
+/// The latency of in-place resize: from the API server's answer until the container's cgroup has the new CPU limit.
+struct ResizeLatency {
+    /// The resources that the pod must begin with.
+    static var resources: CoreV1.ResourceRequirements {
+        CoreV1.ResourceRequirements { $0.requests["cpu"] = Resource.Quantity(Quantity(milli: 10)) }
+    }
+
+    var client: KubernetesClient
+
+    /// Raises and lowers the limit of a pod that runs on this machine, in turn.
+    func measure(_ pod: CoreV1.Pod, count: Int) async throws -> Samples {
+        let file = try Self.quotaFile(of: pod)
+        var samples = Samples()
+        for index in 0..<count {
+            let milliCPU = index.isMultiple(of: 2) ? 200 : 100
+            let resources = #"{"limits":{"cpu":"\#(milliCPU)m"}}"#
+            let _: CoreV1.Pod = try await self.client.patch(
+                namespace: pod.metadata.namespace,
+                name: pod.metadata.name,
+                patchType: .strategicMerge,
+                bytes: Array(#"{"spec":{"containers":[{"name":"c","resources":\#(resources)}]}}"#.utf8),
+                subresource: "resize"
+            )
+            let start = ContinuousClock.now
+            while Files.line(file)?.split(separator: " ").first.flatMap({ Int($0) }) != milliCPU * 100 {
+                guard ContinuousClock.now - start < .seconds(30) else {
+                    throw BenchError(message: "the limit of \(milliCPU)m has not reached \(file)")
+                }
+                try await Task.sleep(for: .milliseconds(1))
+            }
+            samples.append(ContinuousClock.now - start)
+            // The next resize is not to wait for the status and the events of this one.
+            try await Task.sleep(for: .milliseconds(100))
+        }
+        return samples
+    }
+
+    /// Finds the file with the CFS quota of the pod's container, whatever the cgroup driver and version.
+    private static func quotaFile(of pod: CoreV1.Pod) throws -> String {
+        let layout = CgroupLayout(try LinuxSystemCalls().mountTable())
+        let id = pod.status.containerStatuses.first?.containerID.split(separator: "/").last
+        var open = [layout.directory("/", controller: "cpu")].compactMap { $0 }
+        while let id, let directory = open.popLast() {
+            if directory.contains(id) { return directory + (layout.isUnified ? "/cpu.max" : "/cpu.cfs_quota_us") }
+            open += ((try? Files.subdirectories(of: directory)) ?? []).map { "\(directory)/\($0)" }
+        }
+        throw BenchError(message: "the container of pod \(pod.metadata.name) has no cgroup")
+    }
+}
