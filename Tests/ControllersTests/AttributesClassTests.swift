@@ -6,7 +6,7 @@ import Wire
 
 /// VolumeAttributesClasses, as far as they are not the business of a driver's own sidecars.
 struct AttributesClassTests {
-    private typealias AttributesClass = StorageV1beta1.VolumeAttributesClass
+    private typealias AttributesClass = StorageV1.VolumeAttributesClass
 
     private let key = ObjectKey(namespace: "ns", name: "data")
     private let claim = CoreV1.PersistentVolumeClaim {

@@ -5,7 +5,7 @@ import Testing
 import Wire
 
 struct TrustBundlePublisherTests {
-    private typealias Bundle = CertificatesV1alpha1.ClusterTrustBundle
+    private typealias Bundle = CertificatesV1beta1.ClusterTrustBundle
 
     @Test func theSignerHasOneBundleWithTheAuthority() throws {
         var simulation = Simulation([TrustBundlePublisher(rootCAPEM: "ours")])

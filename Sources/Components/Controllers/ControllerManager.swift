@@ -115,7 +115,7 @@ package struct ControllerManager: Sendable {
         var controllers: [any Controller] = [
             DeploymentController(), ReplicaSetController(), ReplicationManager(), EndpointsController(),
             EndpointSliceController(), EndpointSliceMirroringController(), NamespaceController(resources: resources),
-            ServiceAccountController(),
+            ServiceAccountController(), ServiceCIDRController(),
             RootCAController(rootCAPEM: self.configuration.rootCAPEM), GarbageCollector(resources: resources),
             NodeLifecycleController(monitor: monitor), TaintEvictionController(monitor: monitor),
             PodGarbageController(terminatedPodThreshold: self.configuration.terminatedPodThreshold),
@@ -123,19 +123,22 @@ package struct ControllerManager: Sendable {
             StatefulSetController(), CronJobController(), VolumeBinderController(),
             ResourceQuotaController(resources: resources, clock: self.configuration.clock), ClaimProtectionController(),
             VolumeProtectionController(), VolumeAttachmentController(), EphemeralVolumeController(),
-            ClusterRoleAggregationController(), AccountTokenController(),
+            AttributesClassProtectionController(), ClusterRoleAggregationController(), AccountTokenController(),
             CertificateApprovalController(), CertificateCleaner(),
             AdmissionPolicyStatusController(), DisruptionController(), StaleDisruptionController(),
             HorizontalPodAutoscalerController(), NodeTTLController(), LegacyTokenCleaner(),
         ]
-        if self.configuration.features.has(.dynamicResourceAllocation) {
-            controllers += [ResourceClaimController(), ResourceClaimCleaner()]
-        }
-        if self.configuration.features.has(.volumeAttributesClass) {
-            controllers.append(AttributesClassProtectionController())
+        controllers += [ResourceClaimController(), ResourceClaimCleaner()]
+        if self.configuration.features.has(.draDeviceTaints) {
+            let hasRules = self.configuration.features.has(.draDeviceTaintRules)
+            controllers.append(DeviceTaintEvictionController(hasRules: hasRules))
+            if hasRules { controllers.append(DeviceTaintRuleController()) }
         }
         if self.configuration.features.has(.clusterTrustBundle), !self.configuration.rootCAPEM.isEmpty {
             controllers.append(TrustBundlePublisher(rootCAPEM: self.configuration.rootCAPEM))
+        }
+        if self.configuration.features.has(.storageVersionMigrator) {
+            controllers.append(StorageMigrationController(resources: resources))
         }
         if let authority = self.configuration.signingAuthority {
             controllers.append(CertificateSigningController(authority: authority))
@@ -212,6 +215,7 @@ enum ControllerAccount {
         CloudNodeController.name: "node-controller",
         CloudNodeLifecycleController.name: "node-controller",
         DaemonSetController.name: "daemon-set-controller",
+        DeviceTaintRuleController.name: DeviceTaintEvictionController.name,
         EndpointSliceController.name: "endpointslice-controller",
         EndpointSliceMirroringController.name: "endpointslicemirroring-controller",
         EphemeralVolumeController.name: "ephemeral-volume-controller",
@@ -224,6 +228,7 @@ enum ControllerAccount {
         ResourceClaimController.name: "resource-claim-controller",
         RootCAController.name: "root-ca-cert-publisher",
         ServiceAccountController.name: "service-account-controller",
+        ServiceCIDRController.name: "service-cidrs-controller",
         ServiceLoadBalancerController.name: "service-controller",
         StaleDisruptionController.name: "disruption-controller",
         TaintEvictionController.name: "node-controller",

@@ -15,7 +15,7 @@ package struct AttributesClassProtectionController: Controller {
     package init() {}
 
     package var watches: [Watch<ObjectKey>] {
-        [.objects(StorageV1beta1.VolumeAttributesClass.self)]
+        [.objects(StorageV1.VolumeAttributesClass.self)]
             + [CoreV1.PersistentVolume.resource, CoreV1.PersistentVolumeClaim.resource].map { resource in
                 Watch(resource, indexes: [Self.byClass]) { change, _ in
                     (change.old.map(Self.classes) ?? []).map { ObjectKey(name: $0) }
@@ -24,7 +24,7 @@ package struct AttributesClassProtectionController: Controller {
     }
 
     package func reconcile(_ key: ObjectKey, _ world: borrowing World, now: Instant) -> Reconciliation {
-        guard let attributes = world.get(StorageV1beta1.VolumeAttributesClass.self, key) else {
+        guard let attributes = world.get(StorageV1.VolumeAttributesClass.self, key) else {
             return Reconciliation()
         }
         return .protecting(attributes, by: "kubernetes.io/vac-protection") {

@@ -23,7 +23,7 @@ extension TableRows {
                 .string(CellText.orNone(duration)), .string(request.conditionText),
             ]
         }
-        rows.add(CertificatesV1alpha1.ClusterTrustBundle.self, columns: [.objectName(), "SignerName"]) {
+        rows.add(CertificatesV1beta1.ClusterTrustBundle.self, columns: [.objectName(), "SignerName"]) {
             bundle,
             name,
             _,

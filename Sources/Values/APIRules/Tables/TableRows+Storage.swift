@@ -57,7 +57,7 @@ extension TableRows {
                 .bool(storage.allowVolumeExpansion ?? false), age,
             ]
         }
-        rows.add(StorageV1beta1.VolumeAttributesClass.self, columns: [.objectName(), "DriverName", "Age"]) {
+        rows.add(StorageV1.VolumeAttributesClass.self, columns: [.objectName(), "DriverName", "Age"]) {
             attributes,
             name,
             age,

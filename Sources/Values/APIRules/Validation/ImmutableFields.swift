@@ -46,21 +46,18 @@ enum ImmutableFields {
             Field("spec.attachRequired", place: "spec.attachedRequired"), "spec.volumeLifecycleModes",
         ],
         StorageV1.CSIStorageCapacity.schema: ["nodeTopology", "storageClassName"],
-        StorageV1.StorageClass.schema: [
-            Field("parameters", forbidden: "updates to parameters are forbidden."),
-            Field("provisioner", forbidden: "updates to provisioner are forbidden."),
-            Field("reclaimPolicy", forbidden: "updates to reclaimPolicy are forbidden."), "volumeBindingMode",
-        ],
+        StorageV1.StorageClass.schema: ["parameters", "provisioner", "reclaimPolicy", "volumeBindingMode"],
+        StorageMigrationV1beta1.StorageVersionMigration.schema: ["spec"],
         StorageV1.VolumeAttachment.schema: ["spec"],
-        StorageV1beta1.VolumeAttributesClass.schema: [
+        StorageV1.VolumeAttributesClass.schema: [
             Field("driverName", forbidden: "updates to driverName are forbidden."),
             Field("parameters", forbidden: "updates to parameters are forbidden."),
         ],
-        CertificatesV1alpha1.ClusterTrustBundle.schema: ["spec.signerName"],
+        CertificatesV1beta1.ClusterTrustBundle.schema: ["spec.signerName"],
         CertificatesV1.CertificateSigningRequest.schema: ["spec"],
-        ResourceV1beta1.ResourceClaim.schema: ["spec"],
-        ResourceV1beta1.ResourceClaimTemplate.schema: ["spec"],
-        ResourceV1beta1.ResourceSlice.schema: ["spec.driver", "spec.nodeName", "spec.pool.name"],
+        ResourceV1.ResourceClaim.schema: ["spec"],
+        ResourceV1.ResourceClaimTemplate.schema: ["spec"],
+        ResourceV1.ResourceSlice.schema: ["spec.pool.name", "spec.driver", "spec.nodeName"],
     ]
 
     static func errors(_ object: Message, from old: Message) -> [FieldError] {
@@ -71,36 +68,6 @@ enum ImmutableFields {
             let place = FieldPath(field.place)
             if let forbidden = field.forbidden { return .forbidden(place, forbidden) }
             return .invalid(place, BadValue(value), Check.immutable)
-        }
-    }
-}
-
-extension BadValue {
-    /// A moment as Go prints it: `2020-01-01 00:00:00 +0000 UTC`.
-    init(secondsSinceEpoch seconds: Int64) {
-        self = .raw(TimeText.encode(seconds: seconds).replacing("T", with: " ").replacing("Z", with: " +0000 UTC"))
-    }
-    /// A value as Kubernetes' messages print it; messages other than selectors only by their type.
-    init(_ value: Value?) {
-        switch value {
-        case nil: self = .null
-        case .string(let text): self = .string(text)
-        case .int(let number): self = .integer(number)
-        case .bool(let bool): self = .bool(bool)
-        case .map(let entries):
-            let texts = entries.dictionary { entry in
-                if case .string(let text) = entry { text } else { nil as String? }
-            }
-            self = .raw(GoSyntax.map(texts))
-        case .message(let message):
-            let selector = MetaV1.LabelSelector(.message(message)).map(GoSyntax.selector)
-            self = .raw(
-                selector ?? String(decoding: MessageJSONEncoder.encode(message, withTypeMeta: false), as: UTF8.self)
-            )
-        case .list(let elements):
-            let texts = elements.compactMap { if case .string(let text) = $0 { text } else { nil as String? } }
-            self = .raw(GoSyntax.list(texts))
-        default: self = .raw("")
         }
     }
 }

@@ -39,8 +39,10 @@ enum SelectableFields {
         CoreV1.Service.schema: ["spec.clusterIP", "spec.type"],
         BatchV1.Job.schema: [Field("status.successful", path: "status.succeeded")],
         CertificatesV1.CertificateSigningRequest.schema: ["spec.signerName"],
-        CertificatesV1alpha1.ClusterTrustBundle.schema: ["spec.signerName"],
+        CertificatesV1beta1.ClusterTrustBundle.schema: ["spec.signerName"],
+        ResourceV1.ResourceSlice.schema: ["spec.driver", "spec.nodeName"],
         ResourceV1beta1.ResourceSlice.schema: ["spec.driver", "spec.nodeName"],
+        ResourceV1beta2.ResourceSlice.schema: ["spec.driver", "spec.nodeName"],
     ]
 
     /// The path in an object of a field selector's field.
@@ -57,6 +59,10 @@ enum SelectableFields {
         guard own != nil else {
             let known = #"only "metadata.name", "metadata.namespace""#
             throw SelectorError(.unsupportedField, "\"\(field)\" is not a known field selector: \(known)")
+        }
+        if resource.kind == "ResourceSlice" {
+            let kind = "\(resource.apiVersion), Kind=ResourceSlice"
+            throw SelectorError(.unsupportedField, "field label not supported for \(kind): \(field)")
         }
         if resource.kind == "Job" {
             throw SelectorError(.unsupportedField, "field label \"\(field)\" not supported for Job")

@@ -17,7 +17,7 @@ enum StorageClassRules {
                 )
                 + Self.errors(storageClass.allowedTopologies, "allowedTopologies")
         }
-        table.always(StorageV1beta1.VolumeAttributesClass.self) { attributes in
+        table.always(StorageV1.VolumeAttributesClass.self) { attributes in
             let errors = Self.driverErrors(attributes.driverName, "driverName")
             guard attributes.parameters.isEmpty else { return errors + Self.parameterErrors(attributes.parameters) }
             return errors + [.required("parameters", "must contain at least one key/value pair")]

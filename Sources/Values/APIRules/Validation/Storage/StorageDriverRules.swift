@@ -24,7 +24,8 @@ enum StorageDriverRules {
 
     /// Validates the name of a CSI driver.
     static func nameErrors(_ name: String, _ path: FieldPath) -> [FieldError] {
-        var errors = Check.required(name, path)
+        guard !name.isEmpty else { return [.required(path)] }
+        var errors: [FieldError] = []
         if name.utf8.count > Self.driverNameBytesMax { errors.append(.tooLong(path, max: Self.driverNameBytesMax)) }
         return errors + NameRules.dnsSubdomain(name.lowercased()).map { .invalid(path, name, $0) }
     }
@@ -49,10 +50,18 @@ enum StorageDriverRules {
             errors.append(.invalid(place.child("expirationSeconds"), .integer(seconds), detail))
         }
         let modes: [StorageV1.VolumeLifecycleMode] = [.persistent, .ephemeral]
+        errors += spec.volumeLifecycleModes.filter { !modes.contains($0) }.map { mode in
+            .notSupported(path.child("volumeLifecycleModes"), mode, modes)
+        }
+        if let seconds = spec.nodeAllocatableUpdatePeriodSeconds, seconds < 10 {
+            let detail = "must be greater than or equal to 10 seconds"
+            errors.append(.invalid(path.child("nodeAllocatableUpdatePeriodSeconds"), .integer(seconds), detail))
+        }
+        if let isSecret = spec.serviceAccountTokenInSecrets, spec.tokenRequests.isEmpty {
+            let detail = "serviceAccountTokenInSecrets is set but no tokenRequests are specified"
+            errors.append(.invalid(path.child("serviceAccountTokenInSecrets"), .bool(isSecret), detail))
+        }
         return errors
-            + spec.volumeLifecycleModes.filter { !modes.contains($0) }.map { mode in
-                .notSupported(path.child("volumeLifecycleModes"), mode, modes)
-            }
     }
 
     private static func errors(_ drivers: [StorageV1.CSINodeDriver], _ path: FieldPath) -> [FieldError] {
@@ -80,16 +89,18 @@ enum StorageDriverRules {
         return errors
     }
 
-    /// Validates an update of a CSINode: a driver's entry may be removed and added again, but not changed.
+    /// Validates an update of a CSINode: a driver's entry may be removed and added again, but only its allocatable
+    /// count may change (KEP-4876).
     private static func updateErrors(
         _ drivers: [StorageV1.CSINodeDriver],
         _ old: [StorageV1.CSINodeDriver]
     ) -> [FieldError] {
         let held = Dictionary(old.map { ($0.name, $0) }, uniquingKeysWith: { first, _ in first })
-        return drivers.filter { driver in held[driver.name].map { $0 != driver } ?? false }.map { driver in
-            let (name, node) = (GoSyntax.quoted(driver.name), GoSyntax.quoted(driver.nodeID))
-            let fields = "Name:\(name), NodeID:\(node), TopologyKeys:\(GoSyntax.list(driver.topologyKeys))"
-            return .invalid("CSINodeDriver", .raw("storage.CSINodeDriver{\(fields)}"), Check.immutable)
+        return drivers.compactMap { driver -> FieldError? in
+            guard var before = held[driver.name] else { return nil }
+            var driver = driver
+            (driver.allocatable, before.allocatable) = (nil, nil)
+            return driver == before ? nil : .invalid("spec.drivers", .structure(driver), Check.immutable)
         }
     }
 }

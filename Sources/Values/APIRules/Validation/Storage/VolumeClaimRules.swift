@@ -55,7 +55,7 @@ enum VolumeClaimRules {
         return errors + [.required("spec.csi", "has to be specified when using volumeAttributesClassName")]
     }
 
-    /// Checks that `volumeAttributesClassName` is not cleared once it is set. It may change to another class.
+    /// Checks that a PV's `volumeAttributesClassName` is not cleared once it is set. It may change to another class.
     private static func attributesClassErrors(_ name: String?, from old: String?) -> [FieldError] {
         guard let old, name != old, (name ?? "").isEmpty else { return [] }
         let detail = "update from non-nil value to \(name == nil ? "nil" : "an empty string") is forbidden"
@@ -111,7 +111,7 @@ enum VolumeClaimRules {
         errors += Self.errors(spec.dataSource, path.child("dataSource"))
         errors += Self.errors(reference, path.child("dataSourceRef"))
         if let source = spec.dataSource, let reference, source != reference {
-            errors.append(.invalid(path, .raw("\(path.child("dataSource"))"), "must match dataSourceRef"))
+            errors.append(.invalid(path, .raw("{}"), "must match dataSourceRef"))
         }
         let attributes = spec.volumeAttributesClassName ?? ""
         return errors
@@ -143,7 +143,7 @@ enum VolumeClaimRules {
     }
 
     private static func names(_ amounts: [String: Resource.Quantity]) -> BadValue {
-        amounts.isEmpty ? .raw("core.ResourceList(nil)") : .string(amounts.keys.sorted().joined(separator: ","))
+        amounts.isEmpty ? .null : .string(amounts.keys.sorted().joined(separator: ","))
     }
 
     @Sendable
@@ -157,7 +157,7 @@ enum VolumeClaimRules {
         let storage = claim.spec.resources.requests["storage"]
         if old.status.phase == .bound, let storage { allowed.resources.requests["storage"] = storage }
         let attributes = claim.spec.volumeAttributesClassName
-        if old.status.phase == .bound, attributes != nil { allowed.volumeAttributesClassName = attributes }
+        if old.status.phase == .bound { allowed.volumeAttributesClassName = attributes }
         var errors: [FieldError] = []
         if allowed != claim.spec {
             let changes = MessageDifference.paths(between: claim.spec.underlying, and: allowed.underlying, at: "spec")
@@ -173,6 +173,14 @@ enum VolumeClaimRules {
             let detail = "field can not be less than status.capacity"
             errors.append(.forbidden("spec.resources.requests.storage", detail))
         }
-        return errors + Self.attributesClassErrors(attributes, from: old.spec.volumeAttributesClassName)
+        // The wish for a class may be withdrawn for as long as the volume has none.
+        if old.status.currentVolumeAttributesClassName != nil, attributes != old.spec.volumeAttributesClassName,
+            (attributes ?? "").isEmpty
+        {
+            let value = attributes == nil ? "nil" : "empty string"
+            let detail = "update to \(value) is forbidden when status.currentVolumeAttributesClassName is not nil"
+            errors.append(.forbidden("spec.volumeAttributesClassName", detail))
+        }
+        return errors
     }
 }
