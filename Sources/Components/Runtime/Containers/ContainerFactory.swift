@@ -59,13 +59,14 @@ struct ContainerFactory: Sendable {
             imageUser: imageConfiguration.config?.user ?? ""
         )
         let scope = self.context.units == nil ? nil : SandboxScopes.cgroup(of: sandbox)
+        let imageSignal = imageConfiguration.config?.stopSignal.flatMap { Signal.number($0) }
         var record = ContainerRecord(
             id: id,
             sandboxID: sandbox.id,
             configuration: config,
             image: image,
             createdAt: self.context.now,
-            stopSignal: imageConfiguration.config?.stopSignal.flatMap { Signal.number($0) } ?? Signal.terminate,
+            stopSignal: config.stopSignal.number ?? imageSignal ?? Signal.terminate,
             logPath: Self.logPath(config, sandbox.config),
             cgroup: "\(scope ?? sandbox.cgroupParent)/\(id)",
             user: user
@@ -147,7 +148,7 @@ struct ContainerFactory: Sendable {
         for index in volumes.indices { volumes[index].hostPath = try host.seen(volumes[index].hostPath) }
         for var mount in record.config.mounts {
             if let image = try self.images.find(volume: mount) {
-                mount.hostPath = try host.image(self.images.layerDirectories(image))
+                mount.hostPath = try host.image(self.images.layerDirectories(image), subPath: mount.imageSubPath)
                 mount.readonly = true
             } else if !mount.uidMappings.isEmpty || !mount.gidMappings.isEmpty {
                 guard IdentityMap(mount.uidMappings, mount.gidMappings) == sandbox.identities else {

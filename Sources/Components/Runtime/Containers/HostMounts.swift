@@ -58,13 +58,21 @@ struct HostMounts {
         }
     }
 
-    /// Mounts an image's content read-only. Blocks.
-    /// - Parameter layers: its unpacked layers, lowest first.
-    mutating func image(_ layers: [String]) throws -> String {
+    /// Mounts an image's content read-only, and returns the host path of the wanted part. Blocks.
+    /// - Parameters:
+    ///   - layers: its unpacked layers, lowest first.
+    ///   - subPath: a file or directory of the image; empty for all of it.
+    mutating func image(_ layers: [String], subPath: String) throws -> String {
         let layers = try self.stack(layers)
         let target = try self.place(isDirectory: true)
-        if !layers.isEmpty { try self.system.mount(.view(of: layers, at: target, flags: .noExecution)) }
-        return target
+        if !layers.isEmpty { try self.system.mount(.view(of: layers, at: target)) }
+        guard !subPath.isEmpty else { return target }
+        // Links are resolved within the image. Nothing can change it, so the path stays as it is found.
+        let root = try Descriptor(path: target, [.directory])
+        guard let part = try? Descriptor(inRoot: root, path: subPath, [.pathOnly]).path else {
+            throw RuntimeError(.invalidArgument, "ImageVolumeMountFailed: the image has no subPath \"\(subPath)\"")
+        }
+        return part
     }
 
     private mutating func place(isDirectory: Bool) throws -> String {
@@ -79,13 +87,12 @@ struct HostMounts {
 extension Mount {
     /// Returns a read-only mount of an image.
     /// - Parameter layers: its unpacked layers, lowest first; at least one.
-    static func view(of layers: [String], at target: String, flags: MountFlags = []) -> Mount {
-        let flags = flags.union(.readOnly)
+    static func view(of layers: [String], at target: String) -> Mount {
         // An overlay without an upper directory needs at least two layers.
         guard layers.count > 1 else {
-            return Mount(source: layers.first ?? target, target: target, flags: flags.union(.bind))
+            return Mount(source: layers.first ?? target, target: target, flags: [.readOnly, .bind])
         }
         let lower = layers.reversed().joined(separator: ":")
-        return Mount(source: "overlay", target: target, type: "overlay", flags: flags, data: "lowerdir=" + lower)
+        return Mount(source: "overlay", target: target, type: "overlay", flags: .readOnly, data: "lowerdir=" + lower)
     }
 }

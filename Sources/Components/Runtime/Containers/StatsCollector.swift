@@ -25,6 +25,9 @@ struct StatsCollector: Sendable {
             }
             $0.cpu = Self.cpu(usage, time)
             $0.memory = Self.memory(usage, time)
+            if let psi = self.pressure(.cpu, of: record.cgroup) { $0.cpu.psi = psi }
+            if let psi = self.pressure(.memory, of: record.cgroup) { $0.memory.psi = psi }
+            if let psi = self.pressure(.io, of: record.cgroup) { $0.io = Self.io(psi, time) }
             $0.writableLayer = CRI.FilesystemUsage {
                 $0.timestamp = time
                 $0.fsId = CRI.FilesystemIdentifier { $0.mountpoint = files }
@@ -54,6 +57,9 @@ struct StatsCollector: Sendable {
             $0.linux = CRI.LinuxPodSandboxStats {
                 $0.cpu = Self.cpu(usage, time)
                 $0.memory = Self.memory(usage, time)
+                if let psi = self.pressure(.cpu, of: record.cgroupParent) { $0.cpu.psi = psi }
+                if let psi = self.pressure(.memory, of: record.cgroupParent) { $0.memory.psi = psi }
+                if let psi = self.pressure(.io, of: record.cgroupParent) { $0.io = Self.io(psi, time) }
                 $0.network = Self.network(interfaces, time)
                 $0.process = CRI.ProcessUsage {
                     $0.timestamp = time
@@ -137,6 +143,25 @@ struct StatsCollector: Sendable {
                 $0.availableBytes = Self.value(limit > usage.workingSetBytes ? limit - usage.workingSetBytes : 0)
             }
         }
+    }
+
+    private static func io(_ psi: CRI.PsiStats, _ time: Int64) -> CRI.IoUsage {
+        CRI.IoUsage {
+            $0.timestamp = time
+            $0.psi = psi
+        }
+    }
+
+    /// A cgroup's pressure stall information; nil if the kernel does not keep it. Blocking.
+    private func pressure(_ resource: PressureStall.Resource, of group: String) -> CRI.PsiStats? {
+        guard let stall = PressureStall(resource, group: group, layout: self.context.host.cgroups) else { return nil }
+        func data(_ times: PressureStall.Times) -> CRI.PsiData {
+            CRI.PsiData {
+                $0.total = times.nanoseconds
+                ($0.avg10, $0.avg60, $0.avg300) = (times.average10, times.average60, times.average300)
+            }
+        }
+        return CRI.PsiStats { ($0.some, $0.full) = (data(stall.some), data(stall.full)) }
     }
 
     private static func value(_ number: UInt64) -> CRI.UInt64Value { CRI.UInt64Value { $0.value = number } }

@@ -1,3 +1,4 @@
+internal import Linux
 internal import Wire
 
 extension ContainerRecord {
@@ -21,6 +22,7 @@ extension ContainerRecord {
             $0.annotations = config.annotations
             $0.mounts = config.mounts
             $0.logPath = self.logPath
+            $0.stopSignal = config.stopSignal.number == nil ? CRI.Signal(number: self.stopSignal) : config.stopSignal
             $0.resources = CRI.ContainerResources { $0.linux = config.linux.resources }
             $0.user = CRI.ContainerUser {
                 $0.linux = CRI.LinuxContainerUser {
@@ -47,6 +49,23 @@ extension ContainerRecord {
             $0.labels = config.labels
             $0.annotations = config.annotations
         }
+    }
+}
+
+extension CRI.Signal {
+    /// The kernel's numbers, in CRI's order: the named signals by the alphabet, and then the real-time ones.
+    private static let numbers: [Int32] =
+        """
+        ABRT ALRM BUS CHLD CLD CONT FPE HUP ILL INT IO IOT KILL PIPE POLL PROF PWR QUIT SEGV STKFLT STOP SYS TERM \
+        TRAP TSTP TTIN TTOU URG USR1 USR2 VTALRM WINCH XCPU XFSZ
+        """.split(separator: " ").compactMap { Linux.Signal.number(String($0)) } + Array(Int32(34)...64)
+
+    init(number: Int32) { self.init(rawValue: Self.numbers.firstIndex(of: number).map { Int32($0) + 1 } ?? 0) }
+
+    /// The kernel's number; nil if the choice is left to the runtime.
+    var number: Int32? {
+        let index = Int(self.rawValue) - 1
+        return Self.numbers.indices.contains(index) ? Self.numbers[index] : nil
     }
 }
 

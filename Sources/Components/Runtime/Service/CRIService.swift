@@ -94,6 +94,13 @@ struct CRIService: Sendable {
             try await engine.sandboxes.removeSandbox(request.podSandboxId)
             return CRI.RemovePodSandboxResponse()
         }
+        // The kubelet has already changed the pod's cgroup, and nothing else here depends on the pod's size.
+        router.register(Methods.updatePodSandboxResources) { request, _ in
+            guard engine.records.sandboxes.id(request.podSandboxId) != nil else {
+                throw RuntimeError(.notFound, "sandbox \(request.podSandboxId) not found")
+            }
+            return CRI.UpdatePodSandboxResourcesResponse()
+        }
         router.register(Methods.podSandboxStatus) { request, _ in
             guard let id = engine.records.sandboxes.id(request.podSandboxId), let record = engine.records.sandboxes[id]
             else {

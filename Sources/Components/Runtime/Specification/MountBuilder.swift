@@ -108,7 +108,6 @@ struct MountBuilder {
             }
             options.append("rro")
         }
-        if !mount.image.image.isEmpty { options.append("noexec") }
         options += try self.lockedOptions(of: mount.hostPath, options)
         let normal = "/" + mount.containerPath.split(separator: "/").joined(separator: "/")
         return Mount(destination: normal, type: "bind", source: mount.hostPath, options: options)

@@ -112,7 +112,7 @@ struct SpecificationBuilder {
             let parts = entry.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
             if parts.count == 2 { set(String(parts[0]), String(parts[1])) }
         }
-        for entry in self.config.envs { set(entry.key, entry.value) }
+        for entry in self.config.envs { set(entry.key, String(decoding: entry.value, as: UTF8.self)) }
         return names.map { "\($0)=\(values[$0] ?? "")" }
     }
 
