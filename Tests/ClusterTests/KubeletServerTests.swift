@@ -22,8 +22,8 @@ struct KubeletServerTests {
             "\(output)"
         )
         let expected = [
-            "reader": Self.codes([200, 200, 200, 403, 403, 403, 403]),
-            "owner": Self.codes([403, 403, 403, 200, 200, 200, 200]),
+            "reader": Self.codes([200, 200, 200, 403, 403, 403, 403, 200, 403]),
+            "owner": Self.codes([403, 403, 403, 200, 200, 200, 200, 403, 200]),
             "run": "probed\n 200\nSeccomp:\t2\n 200",
             "metrics": """
             container_cpu_usage_seconds_total container_memory_working_set_bytes container_start_time_seconds \
@@ -48,7 +48,7 @@ struct KubeletServerTests {
     }
 
     private static let paths = [
-        "metrics", "metrics/resource", "stats/summary", "pods", "configz", "healthz", "logs/",
+        "metrics", "metrics/resource", "stats/summary", "pods", "configz", "healthz", "logs/", "statusz", "flagz",
     ]
 
     private static func codes(_ codes: [Int]) -> String {

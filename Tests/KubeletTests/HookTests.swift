@@ -50,7 +50,7 @@ struct HookTests {
             }
             #expect(!Self.isSuccess(await Self.run(Self.get(closed), tools)), "nobody answers")
         }
-        #expect(asked.withLock { $0 } == ["/bye kube-lifecycle/1.32"])
+        #expect(asked.withLock { $0 } == ["/bye kube-lifecycle/1.36"])
     }
 
     @Test func commandsMustSucceed() async throws {

@@ -36,7 +36,7 @@ struct KubeletAccessTests {
                 self.asked.withLock {
                     $0.append("\(review.spec.user) \(asked.verb) \(asked.resource)/\(asked.subresource) \(asked.name)")
                 }
-                review.status.allowed = asked.subresource == "metrics"
+                review.status.allowed = ["metrics", "pods"].contains(asked.subresource)
                 answer = review.underlying
             }
             return APIResponse(
@@ -105,6 +105,15 @@ struct KubeletAccessTests {
         #expect(await broken.decide(self.request("/stats/summary", token: nil)) == .failed(failure))
     }
 
+    @Test func proxyIsOnlyAskedForAfterThePagesOwnSubresource() async {
+        let (access, user) = (self.access(self.reviewer), "system:serviceaccount:default:reader")
+        #expect(await access.decide(self.request("/pods")) == .allowed)
+        let text = "Forbidden (user=\(user), verb=get, resource=nodes, subresource(s)=[configz proxy])\n"
+        #expect(await access.decide(self.request("/configz")) == .forbidden(text))
+        let wanted = ["pods", "configz", "proxy"].map { "\(user) get nodes/\($0) n" }
+        #expect(self.reviewer.asked.withLock { $0 } == ["token good"] + wanted)
+    }
+
     @Test func reviewsCanBeDoneWithout() async {
         let open = self.access(self.reviewer) {
             $0.authorization = .alwaysAllow
@@ -121,10 +130,12 @@ struct KubeletAccessTests {
         ("GET", "/logs/", "get", "log"), ("POST", "/exec/a/b/c", "create", "proxy"),
         ("GET", "/containerLogs/a/b/c", "get", "proxy"), ("PUT", "/metricsx", "update", "proxy"),
         ("DELETE", "/", "delete", "proxy"), ("POST", "/checkpoint/a/b/c", "create", "checkpoint"),
+        ("GET", "/healthz/ping", "get", "healthz proxy"), ("GET", "/statusz", "get", "statusz"),
+        ("GET", "/flagz", "get", "configz"),
     ])
     func requestsAreOfTheNode(method: String, path: String, verb: String, subresource: String) {
         let attributes = RequestAttributes(method: method, path: path)
         #expect(attributes.verb == verb)
-        #expect(attributes.subresource == subresource)
+        #expect(attributes.subresources.joined(separator: " ") == subresource)
     }
 }

@@ -10,17 +10,20 @@ struct NodeStatusTests {
     @Test func handlersAreToldAndKeptWhileTheRuntimeIsSilent() {
         var builder = NodeStatusBuilder(
             configuration: Kubelet.Configuration(nodeName: "n", nodeIPs: [], runtimeSocketPath: ""),
-            machine: MachineFacts(),
+            machine: MachineFacts(swapBytes: MachineFacts.swapBytes("SwapCached: 1 kB\nSwapTotal:   2 kB\n")),
             diskBytes: 0,
             pressures: [],
             runtimeProblem: nil,
             runtimeVersion: "martlet://1",
-            handlers: [
-                CRI.RuntimeHandler {
-                    $0.name = "crun"
-                    $0.features = CRI.RuntimeHandlerFeatures { $0.recursiveReadOnlyMounts = true }
-                }
-            ],
+            runtime: CRI.StatusResponse {
+                $0.features.supplementalGroupsPolicy = true
+                $0.runtimeHandlers = [
+                    CRI.RuntimeHandler {
+                        $0.name = "crun"
+                        $0.features = CRI.RuntimeHandlerFeatures { $0.recursiveReadOnlyMounts = true }
+                    }
+                ]
+            },
             images: [],
             port: 10250
         )
@@ -33,9 +36,14 @@ struct NodeStatusTests {
             }
         }
         #expect(told.runtimeHandlers == [wanted])
-        builder.handlers = nil
+        #expect(told.nodeInfo.swap?.capacity == 2048 && told.nodeInfo.kubeProxyVersion.isEmpty)
+        #expect(told.declaredFeatures.contains("RestartAllContainersOnContainerExits"))
+        builder.runtime = nil
         let later = builder.status(previous: told, now: .init(nanosecondsSinceEpoch: 0))
         #expect(later.runtimeHandlers == [wanted])
+        #expect(later.features?.supplementalGroupsPolicy == true)
+        builder.runtime = CRI.StatusResponse()
+        #expect(builder.status(previous: told, now: .init(nanosecondsSinceEpoch: 0)).features == nil)
     }
 
     @Test(arguments: [false, true]) func aCloudProviderHasTheLastWordOnAddresses(isDetected: Bool) {

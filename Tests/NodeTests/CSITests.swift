@@ -227,6 +227,71 @@ import Wire
         }
     }
 
+    @Test func aDriverChoosesWhereItGetsTokens() async throws {
+        try await Self.run { _, kubelet, driver, cluster in
+            for isSecret in [false, true] {
+                cluster.state.withLock { state in
+                    state.drivers[TestCSIDriver.name]?.spec.tokenRequests = [
+                        StorageV1.TokenRequest { $0.audience = "a" }
+                    ]
+                    state.drivers[TestCSIDriver.name]?.spec.serviceAccountTokenInSecrets = isSecret
+                }
+                let pod = kubelet.pod("\(isSecret)", "true") { Self.mount(&$0) }
+                kubelet.pods.update(pod)
+                _ = try await kubelet.wait(for: pod) { $0.phase == "Running" }
+                let places = driver.state.withLock { [$0.secrets, $0.attributes] }
+                #expect(places.map { $0["csi.storage.k8s.io/serviceAccount.tokens"] != nil } == [isSecret, !isSecret])
+                try await kubelet.delete(pod)
+            }
+        }
+    }
+
+    @Test func theVolumeLimitIsCountedAgain() async throws {
+        try await Self.run { _, kubelet, driver, cluster in
+            let csi = try #require(kubelet.tools.csi)
+            let volume = try #require(CSIVolume(Self.volume(), isReadOnly: false))
+            driver.state.withLock { $0.volumesMax = 3 }
+            for period in [nil, Int64(10)] {
+                cluster.state.withLock { state in
+                    state.drivers[TestCSIDriver.name]?.spec.attachRequired = true
+                    state.drivers[TestCSIDriver.name]?.spec.nodeAllocatableUpdatePeriodSeconds = period
+                    state.attachments[volume.attachment(node: "node-1")] = StorageV1.VolumeAttachment {
+                        $0.status.attachError = StorageV1.VolumeError { ($0.message, $0.errorCode) = ("full", 8) }
+                    }
+                }
+                await #expect(throws: OperationError("full", isAttachmentLimit: period != nil)) {
+                    try await csi.mount(volume, for: kubelet.pod("a", "")) { _ in throw CancellationError() }
+                }
+                #expect(try csi.drivers.driver(TestCSIDriver.name).info.maxVolumesPerNode == (period == nil ? 7 : 3))
+            }
+            let clock = HastyClock()
+            let counts = Mutex<[Int64]>([])
+            let drivers = CSIDrivers(root: csi.root, clock: clock, logger: RuntimeFixture.logger) { _, info in
+                counts.withLock { $0.append(info?.maxVolumesPerNode ?? 0) }
+            }
+            try await drivers.add(TestCSIDriver.name, socket: driver.socket)
+            await drivers.keepCounted { _ in
+                // The count tells the time at which the driver was asked.
+                driver.state.withLock { $0.volumesMax = clock.now().secondsSinceEpoch }
+                return 90
+            }
+            #expect(counts.withLock { $0 } == [3, 60, 150, 240])
+            await drivers.remove(TestCSIDriver.name)
+        }
+    }
+
+    /// Lets five minutes pass without waiting, and then cancels whoever sleeps.
+    private final class HastyClock: WallClock {
+        private let time = Mutex(Instant(nanosecondsSinceEpoch: 0))
+
+        func now() -> Instant { self.time.withLock { $0 } }
+
+        func sleep(for duration: Duration) async throws {
+            self.time.withLock { $0 = $0 + duration }
+            if self.now().secondsSinceEpoch > 300 { throw CancellationError() }
+        }
+    }
+
     @Test func aVolumeGrowsUnderItsPodAndSaysHowFullItIs() async throws {
         try await Self.run { _, kubelet, driver, cluster in
             let (small, large) = (Resource.Quantity(try Quantity("1Gi")), Resource.Quantity(try Quantity("2Gi")))

@@ -8,9 +8,11 @@ import Transport
 final class CountingRegistry: HTTPHandler {
     private let layout: String
     private let manifest: String
+    private let needsLogin: Bool
     private let asked = Mutex<[String: Int]>([:])
 
-    init(_ image: BusyboxImage) throws {
+    init(_ image: BusyboxImage, needsLogin: Bool = false) throws {
+        self.needsLogin = needsLogin
         self.layout = image.layout
         let index = String(decoding: try Files.read(image.layout + "/index.json"), as: UTF8.self)
         self.manifest = String((index.firstRange(of: "sha256:").map { index[$0.upperBound...] } ?? "").prefix(64))
@@ -33,6 +35,10 @@ final class CountingRegistry: HTTPHandler {
     }
 
     func handle(_ request: HTTPServerRequest, _ response: HTTPResponseWriter) async {
+        if self.needsLogin, request.head.headers.all("authorization").isEmpty {
+            try? await response.respond(status: 401, headers: ["www-authenticate": "Basic"], body: ByteBuffer())
+            return
+        }
         let name = request.head.path.split(separator: "/").last.map(String.init) ?? ""
         let isBlob = request.head.path.contains("/blobs/")
         if isBlob { self.asked.withLock { $0[name, default: 0] += 1 } }

@@ -15,7 +15,7 @@ import Wire
             context: kubelet.context,
             pressure: kubelet.pressure,
             pods: kubelet.pods,
-            images: ImageCollector(context: kubelet.context),
+            images: ImageCollector(context: kubelet.context, pods: kubelet.pods, pulls: nil),
             recorder: nil
         )
     }

@@ -42,7 +42,7 @@ import Wire
             let sandbox = try await runtime.runSandbox(pod)
             let script = """
                 ls /image/bin/busybox; echo x 2>/dev/null >/image/x || echo sealed
-                /image/bin/busybox true || echo inert; sleep 1000
+                /image/bin/busybox echo runs; ls /part/busybox; /one/sh -c "echo linked"; sleep 1000
                 """
             var config = runtime.containerConfig("c", script)
             config.mounts = [
@@ -51,12 +51,25 @@ import Wire
                     $0.image = CRI.ImageSpec { $0.image = "busybox:test" }
                 }
             ]
+            for (place, part) in [("/part", "bin"), ("/one/sh", "../../bin/sh")] {
+                var mount = config.mounts[0]
+                (mount.containerPath, mount.imageSubPath) = (place, part)
+                config.mounts.append(mount)
+            }
+            config.stopSignal = .sigusr1
             let id = try await runtime.createContainer(sandbox, pod, config)
             try await runtime.startContainer(id)
-            let log = try await runtime.log("pod", "c", lines: 4)
+            let log = try await runtime.log("pod", "c", lines: 5)
             let output = log.filter { $0.hasPrefix("stdout") }.map { $0.dropFirst("stdout F ".count) }
-            #expect(output == ["/image/bin/busybox", "inert", "sealed"])
+            #expect(output == ["/image/bin/busybox", "/part/busybox", "linked", "runs", "sealed"])
+            #expect(try await runtime.status(id).stopSignal == .sigusr1)
             config.metadata.name = "d"
+            // The host has this path, and the image does not.
+            config.mounts[1].imageSubPath = "/proc/self"
+            let missing = await #expect(throws: GRPCStatus.self) {
+                _ = try await runtime.createContainer(sandbox, pod, config)
+            }
+            #expect(missing?.message == "ImageVolumeMountFailed: the image has no subPath \"/proc/self\"")
             config.mounts[0].image.image = "missing:1"
             let error = await #expect(throws: GRPCStatus.self) {
                 _ = try await runtime.createContainer(sandbox, pod, config)

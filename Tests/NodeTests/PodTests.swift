@@ -28,7 +28,7 @@ import Wire
             config.envs = [
                 CRI.KeyValue {
                     $0.key = "A"
-                    $0.value = "b"
+                    $0.value = Array("b".utf8)
                 }
             ]
             let container = try await runtime.createContainer(sandbox, pod, config)

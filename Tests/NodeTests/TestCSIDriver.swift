@@ -12,6 +12,7 @@ final class TestCSIDriver: Sendable {
     struct State {
         /// What was asked, in order: `stage v1`.
         var calls: [String] = []
+        var volumesMax: Int64 = 7
         var attributes: [String: String] = [:]
         var secrets: [String: String] = [:]
         /// What the kubelet said to its registration; nil before that.
@@ -27,7 +28,7 @@ final class TestCSIDriver: Sendable {
     let directory: String
     /// The kubelet's directory, outside of which the driver sees nothing, as if it ran in a container.
     private let root: String
-    private var socket: String { self.root + "/plugins_registry/dir.sock" }
+    var socket: String { self.root + "/plugins_registry/dir.sock" }
 
     init(directory: String, root: String) {
         self.directory = directory
@@ -71,7 +72,7 @@ final class TestCSIDriver: Sendable {
         router.register(CSI.NodeService.nodeGetInfo) { _, _ in
             CSI.NodeGetInfoResponse {
                 $0.nodeId = "node-of-driver"
-                $0.maxVolumesPerNode = 7
+                $0.maxVolumesPerNode = self.state.withLock { $0.volumesMax }
             }
         }
         router.register(CSI.NodeService.nodeGetCapabilities) { _, _ in

@@ -99,6 +99,7 @@ final class KubeletSession: Sendable {
                 root: configuration.rootDirectory
             ),
             cgroups: cgroups,
+            pulls: try PullRecords(configuration),
             users: UserNamespaces(configuration)
         )
         let admission = PodAdmission(
@@ -178,7 +179,7 @@ final class KubeletSession: Sendable {
 
     /// Starts image garbage collection, eviction and graceful node shutdown.
     private func guardNode(in group: inout ThrowingTaskGroup<Void, any Error>) {
-        let images = ImageCollector(context: self.context)
+        let images = ImageCollector(context: self.context, pods: self.pods, pulls: self.tools.pulls)
         group.addPart("image collection") { await images.run() }
         let eviction = EvictionManager(
             context: self.context,
@@ -206,7 +207,13 @@ final class KubeletSession: Sendable {
     /// Starts the device manager, the plugin registry, the CSINode sync and the CPU reconciler.
     private func serveResources(in group: inout ThrowingTaskGroup<Void, any Error>) {
         guard let resources = self.tools.resources else { return }
-        group.addPart("device manager") { try await resources.devices.run() }
+        group.addPart("device manager") {
+            try await resources.devices.run { self.pods.refreshStatuses(uids: resources.devices.holders) }
+        }
+        group.addPart("pod resources server") {
+            try await PodResourcesServer(resources: resources, claims: self.tools.claims) { self.pods.pods }
+                .run(in: "\(self.context.configuration.rootDirectory)/pod-resources", logger: self.context.logger)
+        }
         let registry = PluginRegistry(
             directory: "\(self.context.configuration.rootDirectory)/plugins_registry",
             handlers: [resources.devices.handler, self.tools.csi?.drivers.handler, self.tools.claims?.drivers.handler]
@@ -217,6 +224,11 @@ final class KubeletSession: Sendable {
         group.addPart("plugin registry") { await registry.run() }
         if let drivers = self.tools.csi?.drivers {
             group.addPart("CSINode sync") { await drivers.keepAnnounced() }
+            group.addPart("CSI volume limits") {
+                await drivers.keepCounted {
+                    try await self.tools.cluster.csiDriver($0)?.spec.nodeAllocatableUpdatePeriodSeconds
+                }
+            }
         }
         guard let cpus = resources.cpus else { return }
         group.addPart("CPU reconciler") {
@@ -266,16 +278,8 @@ final class KubeletSession: Sendable {
         if let credentials = cluster.credentials {
             group.addPart("certificate manager") { await credentials.run() }
         }
-        if let drivers = self.tools.claims?.drivers {
-            group.addPart("ResourceSlice cleaner") {
-                await drivers.run { driver in
-                    let fields = "spec.nodeName=\(name)" + (driver.isEmpty ? "" : ",spec.driver=\(driver)")
-                    let (slices, selection) = (
-                        ResourceV1beta1.ResourceSlice.resource, ListOptions(fieldSelector: fields)
-                    )
-                    try await cluster.client.deleteCollection(slices, namespace: nil, selection: selection)
-                }
-            }
+        if let claims = self.tools.claims {
+            group.addPart("DRA drivers") { await self.followDrivers(of: claims, cluster.client) }
         }
         group.addPart("event recorder") { await cluster.recorder.run() }
         group.addPart("reference watcher") {
@@ -298,6 +302,16 @@ final class KubeletSession: Sendable {
         group.addPart("orphan cleaner") {
             await cluster.informers.waitForSync()
             await OrphanCleaner(tools: self.tools, pods: self.pods).run()
+        }
+    }
+
+    private func followDrivers(of claims: ClaimManager, _ client: KubernetesClient) async {
+        await claims.drivers.run { driver in
+            let fields = "spec.nodeName=\(self.context.node.name)" + (driver.isEmpty ? "" : ",spec.driver=\(driver)")
+            let selection = ListOptions(fieldSelector: fields)
+            try await client.deleteCollection(ResourceV1.ResourceSlice.resource, namespace: nil, selection: selection)
+        } healthChanged: {
+            self.pods.refreshStatuses(uids: claims.holders)
         }
     }
 

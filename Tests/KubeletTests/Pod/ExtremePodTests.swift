@@ -97,7 +97,7 @@ struct ExtremePodTests {
     @Test(arguments: ["env", "repeated", "envFrom", "command", "args"])
     func whatNoProcessCanBeGivenIsRefused(place: String) throws {
         var container = CoreV1.Container { $0.envFrom = [Self.source()] }
-        #expect(try Self.config(of: container).envs.map(\.value) == [Self.megabyte])
+        #expect(try Self.config(of: container).envs.map(\.value) == [Array(Self.megabyte.utf8)])
         let seven = Array(repeating: "$(A)", count: 7)
         switch place {
         case "env": container.env = [Self.variable("B", seven.joined())]

@@ -48,6 +48,19 @@ struct UserNamespaceTests {
         }
     }
 
+    @Test func rangesOfAnotherSizeAreKeptAndAvoided() async throws {
+        try await Self.withNode(podsMax: 9) { root, make in
+            var configuration = Kubelet.Configuration(nodeName: "n", nodeIPs: [], runtimeSocketPath: "")
+            (configuration.rootDirectory, configuration.userIDsPerPod) = (root, 131_072)
+            var ranges: [[UInt32]] = []
+            for (uid, users) in [("a", UserNamespaces(configuration)), ("a", make()), ("b", make()), ("c", make())] {
+                let ids = try await users.namespace(for: Self.pod(uid, below: root))?.uids ?? []
+                ranges += ids.map { [$0.hostId >> 16, $0.length >> 16] }
+            }
+            #expect(ranges == [[2, 2], [2, 2], [1, 1], [4, 1]])
+        }
+    }
+
     @Test(arguments: [nil, true])
     func othersHaveTheMachines(_ hostUsers: Bool?) async throws {
         try await Self.withNode(podsMax: 1) { root, make in

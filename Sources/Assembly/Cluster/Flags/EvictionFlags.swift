@@ -6,6 +6,8 @@ internal import Kubelet
 struct EvictionFlags: ParsableArguments {
     @Option(help: "Hard eviction thresholds, which act at once, as memory.available<100Mi,nodefs.available<10%.")
     var evictionHard: String?
+    @Option(help: "Keep the default hard thresholds of the signals that --eviction-hard leaves out: true or false.")
+    var mergeDefaultEvictionSettings = false
     @Option(help: "Soft eviction thresholds, which act after a grace period, as memory.available<300Mi.")
     var evictionSoft = ""
     @Option(help: "Grace period of each soft eviction threshold, as memory.available=1m30s.")
@@ -35,7 +37,11 @@ struct EvictionFlags: ParsableArguments {
                 softGrace: self.evictionSoftGracePeriod,
                 minReclaim: self.evictionMinimumReclaim
             )
-            if self.evictionHard == nil { configuration.evictionThresholds += EvictionThreshold.defaults }
+            if self.evictionHard == nil || self.mergeDefaultEvictionSettings {
+                configuration.evictionThresholds = EvictionThreshold.addingDefaults(
+                    to: configuration.evictionThresholds
+                )
+            }
         }
         configuration.evictionPressureTransitionPeriod = try Self.duration(
             self.evictionPressureTransitionPeriod,

@@ -1,5 +1,6 @@
 internal import ArgumentParser
 internal import Kubelet
+internal import Linux
 
 /// The kubelet flags for the cgroups of pods and of system daemons.
 struct KubeletCgroupFlags: ParsableArguments {
@@ -10,6 +11,7 @@ struct KubeletCgroupFlags: ParsableArguments {
             """
     )
     var cgroupDriver = "cgroupfs"
+    @Option(help: "Refuse to start on a machine with cgroup v1: true or false.") var failCgroupv1 = false
     @Option(help: "Parent of kubepods, the cgroup of all pods.") var cgroupRoot = ""
     @Option(help: "Give pods cgroups grouped by QoS class: true or false.") var cgroupsPerQos = true
     @Option(help: "Enforce CPU limits with CFS quota: true or false.") var cpuCfsQuota = true
@@ -30,6 +32,10 @@ struct KubeletCgroupFlags: ParsableArguments {
         guard let driver = CgroupDriver(rawValue: self.cgroupDriver) else {
             throw ValidationError("--cgroup-driver must be cgroupfs or systemd, not \"\(self.cgroupDriver)\"")
         }
+        if self.failCgroupv1, !CgroupLayout(try LinuxSystemCalls().mountTable()).isUnified {
+            throw ValidationError("--fail-cgroupv1 is true, and this machine has cgroup v1: set failCgroupV1 to false")
+        }
+        configuration.refusesCgroupV1 = self.failCgroupv1
         configuration.cgroupDriver = driver
         configuration.cgroupRoot = self.cgroupRoot.isEmpty ? "/" : self.cgroupRoot
         configuration.groupsPods = self.cgroupsPerQos

@@ -70,7 +70,8 @@ final class CSIDrivers: Sendable {
     func keepAnnounced() async {
         while !Task.isCancelled {
             try? await self.clock.tick(every: Self.announcementInterval)
-            for driver in self.drivers.withLock({ $0.values.sorted { $0.name < $1.name } }) {
+            for name in self.drivers.withLock({ $0.keys.sorted() }) {
+                guard let driver = try? self.driver(name) else { continue }
                 do {
                     try await self.announce(driver.name, driver.info)
                     // The driver may have been removed during the call.
@@ -80,6 +81,52 @@ final class CSIDrivers: Sendable {
                     self.logger.failed(to: "add driver to CSINode", driver.name, cause: error, patience: .zero)
                 }
             }
+        }
+    }
+
+    /// Recounts the drivers that ask for it (KEP-4876), until cancelled.
+    /// - Parameter period: returns a driver's `nodeAllocatableUpdatePeriodSeconds`.
+    func keepCounted(period: (String) async throws -> Int64?) async {
+        var countedAt: [String: Instant] = [:]
+        var pause = Self.announcementInterval
+        while (try? await self.wait(pause)) != nil {
+            pause = Self.announcementInterval
+            countedAt = countedAt.filter { self.has($0.key) }
+            for name in self.drivers.withLock({ $0.keys.sorted() }) {
+                // `keepAnnounced` reports an API server that does not answer.
+                guard let seconds = try? await period(name) else { continue }
+                let (interval, now) = (Duration.seconds(max(seconds, 1)), self.clock.steady())
+                var left = countedAt[name].map { interval - (now - $0) } ?? .zero
+                if left <= .zero {
+                    (countedAt[name], left) = (now, interval)
+                    await self.recount(name)
+                }
+                pause = min(pause, left)
+            }
+        }
+    }
+
+    /// Waits. The usual interval may end early, so that an idle node wakes up no more often for it.
+    private func wait(_ pause: Duration) async throws {
+        guard pause < Self.announcementInterval else { return try await self.clock.tick(every: pause) }
+        try await self.clock.sleep(for: pause)
+    }
+
+    /// Asks a driver again how many volumes the node can have, and announces a changed number. Failures are logged.
+    func recount(_ name: String) async {
+        do {
+            let count = try await self.driver(name).client.nodeInfo().maxVolumesPerNode
+            let changed = self.drivers.withLock { drivers -> CSI.NodeGetInfoResponse? in
+                guard drivers[name]?.info.maxVolumesPerNode != count else { return nil }
+                drivers[name]?.info.maxVolumesPerNode = count
+                return drivers[name]?.info
+            }
+            if let changed { try await self.announce(name, changed) }
+            // The driver may have been removed during the call.
+            if !self.has(name) { try await self.announce(name, nil) }
+            self.logger.succeeded(to: "update the volume limit of driver", name)
+        } catch {
+            self.logger.failed(to: "update the volume limit of driver", name, cause: error, patience: .zero)
         }
     }
 

@@ -16,6 +16,9 @@ struct CSIMounter: Sendable {
     /// Serializes the operations on each volume, so that it is not unstaged while another pod is about to mount it.
     let lock = KeyedLock()
 
+    /// The gRPC status code of an attachment for which the node has no room.
+    private static let resourceExhausted: Int32 = 8
+
     // MARK: Mounting
 
     /// Issues a token for the pod's service account.
@@ -43,7 +46,7 @@ struct CSIMounter: Sendable {
         guard !isMounted || place.isRepublished else { return place }
         let driver = try self.drivers.driver(volume.driver)
         try Self.check(volume, description)
-        let podAttributes = try await Self.attributes(of: volume, for: pod, description, tokens)
+        let tokens = try await Self.tokens(description?.spec.tokenRequests ?? [], from: tokens)
         let context = try await self.publishContext(volume, description)
         return try await self.lock.with("\(volume.driver)/\(volume.handle)") {
             let staging = driver.can(.stageUnstageVolume) && !volume.isEphemeral ? paths.staging(volume) : ""
@@ -69,15 +72,10 @@ struct CSIMounter: Sendable {
             if !staging.isEmpty, !isMounted {
                 try await self.stage(volume, at: staging, on: driver, context: context, group: group)
             }
-            try await self.publish(
-                volume,
-                attributes: podAttributes,
-                to: target,
-                from: staging,
-                driver: driver,
-                context: context,
-                group: group
-            )
+            var request = try await self.publication(of: volume, for: pod, description?.spec, tokens: tokens)
+            (request.stagingTargetPath, request.targetPath, request.publishContext) = (staging, target, context)
+            request.volumeCapability = volume.capability(of: driver, group: group)
+            try await driver.client.publish(request)
             if let group, changesOwnership {
                 let ownership = VolumeOwnership(
                     group: UInt32(clamping: group),
@@ -93,21 +91,11 @@ struct CSIMounter: Sendable {
         }
     }
 
-    /// The volume context for the driver: the volume's attributes and, if the driver asks for it, pod information.
-    private static func attributes(
-        of volume: CSIVolume,
-        for pod: CoreV1.Pod,
-        _ description: StorageV1.CSIDriver?,
-        _ tokens: TokenSource
-    ) async throws -> [String: String] {
-        var attributes = volume.attributes
-        guard let spec = description?.spec else { return attributes }
-        if spec.podInfoOnMount ?? false {
-            attributes.merge(CSIVolume.podInformation(pod, isEphemeral: volume.isEphemeral)) { _, own in own }
-        }
-        guard !spec.tokenRequests.isEmpty else { return attributes }
+    /// Returns the tokens that a driver wants, as JSON; nil if it wants none.
+    private static func tokens(_ requests: [StorageV1.TokenRequest], from tokens: TokenSource) async throws -> String? {
+        guard !requests.isEmpty else { return nil }
         var byAudience: JSONObject = [:]
-        for request in spec.tokenRequests.sorted(by: { $0.audience < $1.audience }) {
+        for request in requests.sorted(by: { $0.audience < $1.audience }) {
             let token = try await tokens(
                 CoreV1.ServiceAccountTokenProjection {
                     $0.audience = request.audience
@@ -117,8 +105,7 @@ struct CSIMounter: Sendable {
             let expiration = TimeText.encode(seconds: token.expiration.seconds)
             byAudience[request.audience] = ["token": .string(token.text), "expirationTimestamp": .string(expiration)]
         }
-        attributes["csi.storage.k8s.io/serviceAccount.tokens"] = JSONValue.object(byAudience).text
-        return attributes
+        return JSONValue.object(byAudience).text
     }
 
     private static func check(_ volume: CSIVolume, _ description: StorageV1.CSIDriver?) throws(OperationError) {
@@ -150,7 +137,12 @@ struct CSIMounter: Sendable {
         }
         guard attachment.status.attached else {
             let message = attachment.status.attachError?.message ?? "volume \(volume.handle) is not attached yet"
-            throw OperationError(message)
+            guard attachment.status.attachError?.errorCode == Self.resourceExhausted,
+                description?.spec.nodeAllocatableUpdatePeriodSeconds != nil
+            else { throw OperationError(message) }
+            // The scheduler must know the true count before it places the pod's replacement.
+            await self.drivers.recount(volume.driver)
+            throw OperationError(message, isAttachmentLimit: true)
         }
         return attachment.status.attachmentMetadata
     }
@@ -175,28 +167,28 @@ struct CSIMounter: Sendable {
         )
     }
 
-    private func publish(
-        _ volume: CSIVolume,
-        attributes: [String: String],
-        to target: String,
-        from staging: String,
-        driver: CSIDrivers.Driver,
-        context: [String: String],
-        group: Int64?
-    ) async throws {
-        let secrets = try await self.secrets(volume.publishSecret)
-        try await driver.client.publish(
-            CSI.NodePublishVolumeRequest {
-                $0.volumeId = volume.handle
-                $0.publishContext = context
-                $0.stagingTargetPath = staging
-                $0.targetPath = target
-                $0.volumeCapability = volume.capability(of: driver, group: group)
-                $0.readonly = volume.isReadOnly
-                $0.secrets = secrets
-                $0.volumeContext = attributes
-            }
-        )
+    /// Returns a publish request with all that the driver is to know about the volume and the pod.
+    private func publication(
+        of volume: CSIVolume,
+        for pod: CoreV1.Pod,
+        _ spec: StorageV1.CSIDriverSpec?,
+        tokens: String?
+    ) async throws -> CSI.NodePublishVolumeRequest {
+        var (attributes, secrets) = (volume.attributes, try await self.secrets(volume.publishSecret))
+        if spec?.podInfoOnMount == true {
+            attributes.merge(CSIVolume.podInformation(pod, isEphemeral: volume.isEphemeral)) { _, own in own }
+        }
+        if let tokens {
+            // Drivers tend to log the attributes, so they may ask for the tokens among the secrets (KEP-5538).
+            let key = "csi.storage.k8s.io/serviceAccount.tokens"
+            if spec?.serviceAccountTokenInSecrets == true { secrets[key] = tokens } else { attributes[key] = tokens }
+        }
+        return CSI.NodePublishVolumeRequest {
+            $0.volumeId = volume.handle
+            $0.readonly = volume.isReadOnly
+            $0.secrets = secrets
+            $0.volumeContext = attributes
+        }
     }
 
     func secrets(_ name: CSIVolume.SecretName?) async throws -> [String: String] {

@@ -74,9 +74,11 @@ struct CSINodeRecorder: Sendable {
         on object: StorageV1.CSINode
     ) -> StorageV1.CSINode {
         var object = object
+        // The entry keeps its place, or two drivers would change the object at each announcement.
+        let place = object.spec.drivers.firstIndex { $0.name == driver } ?? object.spec.drivers.count
         object.spec.drivers.removeAll { $0.name == driver }
         guard let info else { return object }
-        object.spec.drivers.append(
+        object.spec.drivers.insert(
             StorageV1.CSINodeDriver {
                 $0.name = driver
                 $0.nodeID = info.nodeId
@@ -86,7 +88,8 @@ struct CSINodeRecorder: Sendable {
                         $0.count = Int32(clamping: info.maxVolumesPerNode)
                     }
                 }
-            }
+            },
+            at: place
         )
         return object
     }

@@ -50,6 +50,11 @@ extension EvictionThreshold {
         return result
     }
 
+    /// Returns the thresholds with the default ones of all signals for which they have no hard one.
+    package static func addingDefaults(to given: [EvictionThreshold]) -> [EvictionThreshold] {
+        given + Self.defaults.filter { usual in !given.contains { $0.isHard && $0.signal == usual.signal } }
+    }
+
     private typealias Pair = (signal: EvictionSignal, text: String)
 
     private static func pairs(

@@ -96,10 +96,14 @@ struct ContainerFiles {
         environment: TextMap<String>
     ) throws(StartFailure) -> CRI.Mount {
         var mount = CRI.Mount()
+        let subPath = try Self.subPath(of: volumeMount, environment: environment)
         if let image = self.images[CoreV1.PodSpec.imageName(ofVolume: volumeMount.name)] {
             mount.image.image = image
+            if !subPath.isEmpty { mount.imageSubPath = subPath }
+        } else if let place = self.volumes[volumeMount.name] {
+            mount.hostPath = subPath.isEmpty ? place : try self.part(subPath, of: volumeMount.name, at: place, index)
         } else {
-            mount.hostPath = try self.hostPath(of: volumeMount, index, environment: environment)
+            throw StartFailure(.config, "volume \"\(volumeMount.name)\" of the container is not mounted")
         }
         let path = volumeMount.mountPath
         mount.containerPath = path.hasPrefix("/") ? path : "/\(path)"
@@ -113,15 +117,11 @@ struct ContainerFiles {
         return mount
     }
 
-    /// The host path of a container's volume mount.
-    private func hostPath(
+    /// The part of its volume that a mount wants; empty for all of it.
+    private static func subPath(
         of volumeMount: CoreV1.VolumeMount,
-        _ index: Int,
         environment: TextMap<String>
     ) throws(StartFailure) -> String {
-        guard let hostPath = self.volumes[volumeMount.name] else {
-            throw StartFailure(.config, "volume \"\(volumeMount.name)\" of the container is not mounted")
-        }
         let subPath: String
         if volumeMount.subPathExpr.isEmpty {
             subPath = volumeMount.subPath
@@ -136,7 +136,13 @@ struct ContainerFiles {
             // The kernel would end the path there, after a part that looks harmless as a whole.
             guard !subPath.utf8.contains(0) else { throw StartFailure(.config, "\(place) contains the character NUL") }
         }
-        return subPath.isEmpty ? hostPath : try self.part(subPath, of: volumeMount.name, at: hostPath, index)
+        if subPath.hasPrefix("/") {
+            throw StartFailure(.config, "error SubPath `\(subPath)` must not be an absolute path")
+        }
+        if subPath.split(separator: "/").contains("..") {
+            throw StartFailure(.config, "unable to provision SubPath `\(subPath)`: must not contain '..'")
+        }
+        return subPath
     }
 
     /// The host path of a volume mount's `subPath`.
@@ -146,12 +152,6 @@ struct ContainerFiles {
         at hostPath: String,
         _ index: Int
     ) throws(StartFailure) -> String {
-        if subPath.hasPrefix("/") {
-            throw StartFailure(.config, "error SubPath `\(subPath)` must not be an absolute path")
-        }
-        if subPath.split(separator: "/").contains("..") {
-            throw StartFailure(.config, "unable to provision SubPath `\(subPath)`: must not contain '..'")
-        }
         let target = self.paths.subPath(of: volume, container: self.container.name, index: index)
         do {
             try SubPath(volume: hostPath, path: subPath).bind(at: target, in: self.paths.openRoot(), self.system)

@@ -1,7 +1,9 @@
 internal import Core
+internal import KubernetesAPI
 internal import KubernetesClient
 internal import Linux
 internal import Logging
+internal import Logs
 internal import Synchronization
 internal import Wire
 
@@ -10,18 +12,28 @@ internal import Wire
 /// State: `Mutex`.
 final class ImageCollector: Sendable {
     private let context: KubeletContext
+    private let pods: PodManager
+    private let pulls: PullRecords?
     private let collection = Mutex(ImageCollection())
 
     private static let interval = Duration.seconds(300)
 
-    init(context: KubeletContext) {
+    init(context: KubeletContext, pods: PodManager, pulls: PullRecords?) {
         self.context = context
+        self.pods = pods
+        self.pulls = pulls
     }
 
     /// Collects until cancelled.
     func run() async {
         while !Task.isCancelled {
             await self.collect()
+            do {
+                try await self.pulls?.settle { try await self.context.cri.listImages() }
+                self.context.logger.succeeded(to: "update the records of image pulls")
+            } catch {
+                self.context.logger.failed(to: "update the records of image pulls", cause: error)
+            }
             try? await self.context.clock.tick(every: Self.interval)
         }
     }
@@ -55,7 +67,10 @@ final class ImageCollector: Sendable {
         else { return }
         let known = images.map { ImageCollection.Image(id: $0.id, sizeBytes: $0.size, isPinned: $0.pinned) }
         // A container names its image by id, tag or digest.
-        let names = Set(containers.flatMap { [$0.imageId, $0.image.image, $0.imageRef] })
+        var names = Set(containers.flatMap { [$0.imageId, $0.image.image, $0.imageRef] })
+        for name in Set(self.pods.pods.flatMap { $0.spec.imageVolumes.map(\.image) }) {
+            if let image = try? await self.context.cri.imageStatus(name) { names.insert(image.id) }
+        }
         let used = Set(
             images.filter { image in ([image.id] + image.repoTags + image.repoDigests).contains(where: names.contains) }
                 .map(\.id)

@@ -50,6 +50,14 @@ struct ContainerMetrics {
         add("memory_swap", "Swap space in use, in bytes.") { $0.details?.swapBytes }
         add("memory_usage_bytes", "Memory in use, of whatever kind.") { $0.usage.memoryBytes }
         add("memory_working_set_bytes", "The working set.") { $0.usage.workingSetBytes }
+        for resource in PressureStall.Resource.allCases where self.provider.cgroups.isUnified {
+            add("pressure_\(resource.rawValue)_stalled_seconds_total", "Time in which all tasks waited.") {
+                ($0.details?.pressures[resource]).map { Double($0.full.nanoseconds) / 1e9 }
+            }
+            add("pressure_\(resource.rawValue)_waiting_seconds_total", "Time in which any task waited.") {
+                ($0.details?.pressures[resource]).map { Double($0.some.nanoseconds) / 1e9 }
+            }
+        }
         add("spec_cpu_period", "Period of the CPU limit, in microseconds.") { $0.details?.periodMicroseconds }
         add("spec_cpu_quota", "CPU time in each period, in microseconds.") { $0.details?.quotaMicroseconds }
         add("spec_cpu_shares", "CPU shares.") { $0.details?.shares }

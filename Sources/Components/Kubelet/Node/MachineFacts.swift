@@ -6,6 +6,7 @@ internal import Linux
 struct MachineFacts: Hashable, Sendable {
     var cpuCores: Int64 = 1
     var memoryBytes: Int64 = 0
+    var swapBytes: Int64 = 0
     /// The kernel's limit on processes and threads; 0 if it is unknown.
     var processesMax: Int64 = 0
     var machineID = ""
@@ -22,6 +23,7 @@ struct MachineFacts: Hashable, Sendable {
         var facts = MachineFacts()
         facts.cpuCores = Int64(max(1, sysconf(Int32(_SC_NPROCESSORS_ONLN))))
         facts.memoryBytes = Int64(sysconf(Int32(_SC_PHYS_PAGES))) * Int64(sysconf(Int32(_SC_PAGESIZE)))
+        facts.swapBytes = Self.swapBytes(Files.line("/proc/meminfo") ?? "")
         facts.processesMax =
             ["pid_max", "threads-max"].compactMap { Files.line("/proc/sys/kernel/\($0)").flatMap { Int64($0) } }.min()
             ?? 0
@@ -37,6 +39,18 @@ struct MachineFacts: Hashable, Sendable {
             facts.architecture = "amd64"
         #endif
         return facts
+    }
+
+    /// The size of the swap space, from the text of /proc/meminfo.
+    static func swapBytes(_ text: String) -> Int64 {
+        let words = text.split(separator: "\n").first { $0.hasPrefix("SwapTotal:") }?.split(separator: " ") ?? []
+        return (words.dropFirst().first.flatMap { Int64($0) } ?? 0) &* 1024
+    }
+
+    /// Returns the `thermal_throttle` directories that the processors have. Blocking.
+    static func throttlePaths(below directory: String = "/sys/devices/system/cpu") -> [String] {
+        ((try? Files.names(in: directory)) ?? []).sorted().map { "\(directory)/\($0)/thermal_throttle" }
+            .filter(Files.exists)
     }
 
     /// Reads the huge pages from a directory like /sys/kernel/mm/hugepages. Blocking.

@@ -151,7 +151,7 @@ struct NodeReporter: Sendable {
             runtimeProblem: Self.problem(runtime),
             isShuttingDown: self.shutdown.isShuttingDown,
             runtimeVersion: self.runtimeVersion,
-            handlers: (try? runtime.get())?.runtimeHandlers,
+            runtime: try? runtime.get(),
             images: (try? await self.context.cri.listImages()) ?? [],
             port: self.port,
             volumesInUse: disk?.volumesInUse ?? [],

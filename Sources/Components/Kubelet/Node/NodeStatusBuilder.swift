@@ -17,8 +17,8 @@ struct NodeStatusBuilder {
     let runtimeProblem: String?
     var isShuttingDown = false
     let runtimeVersion: String
-    /// The runtime's handlers and their features; nil while the runtime's status is unavailable.
-    var handlers: [CRI.RuntimeHandler]?
+    /// The runtime's features and handlers; nil while its status is unavailable.
+    var runtime: CRI.StatusResponse?
     let images: [CRI.Image]
     let port: Int
     /// The attached volumes that pods have, by their unique names.
@@ -94,11 +94,26 @@ struct NodeStatusBuilder {
         }
         status.daemonEndpoints.kubeletEndpoint.port = Int32(clamping: self.port)
         status.nodeInfo = self.info
-        if let handlers = self.handlers { status.runtimeHandlers = handlers.map(Self.handler) }
+        if let runtime = self.runtime {
+            status.runtimeHandlers = runtime.runtimeHandlers.sorted { $0.name < $1.name }.map(Self.handler)
+            let features = CoreV1.NodeFeatures {
+                $0.supplementalGroupsPolicy = runtime.features.supplementalGroupsPolicy
+            }
+            // An old runtime says nothing about its features.
+            status.features = runtime.underlying.has(4) ? features : nil
+        }
+        status.declaredFeatures = self.declaredFeatures
         status.images = self.imageList
         status.volumesInUse = self.volumesInUse
         status.conditions = self.conditions(previous: previous.conditions, now: now)
         return status
+    }
+
+    private var declaredFeatures: [String] {
+        let gates = self.configuration.features
+        guard gates.has(named: "NodeDeclaredFeatures") else { return [] }
+        // Streams are passed on to the runtime as they are, and not every runtime has the current WebSocket protocols.
+        return DeclaredFeature.allCases.filter { $0 != .webSockets && gates.has(named: $0.rawValue) }.map(\.rawValue)
     }
 
     private static func handler(_ handler: CRI.RuntimeHandler) -> CoreV1.NodeRuntimeHandler {
@@ -162,9 +177,9 @@ struct NodeStatusBuilder {
             $0.osImage = self.machine.osImage
             $0.containerRuntimeVersion = self.runtimeVersion
             $0.kubeletVersion = Self.version
-            $0.kubeProxyVersion = Self.version
             $0.operatingSystem = "linux"
             $0.architecture = self.machine.architecture
+            if self.machine.swapBytes > 0 { $0.swap = CoreV1.NodeSwapStatus { $0.capacity = self.machine.swapBytes } }
         }
     }
 

@@ -104,7 +104,8 @@ struct ImagePull: Hashable, Sendable {
             self.fail(WaitingReason("ImageInspectError", text), of: container, now: now, into: &actions)
         case .success(let found?) where container.imagePullPolicy != .always:
             self.state = .present(reference: found.reference)
-            let text = "Container image \"\(container.image)\" already present on machine"
+            let text =
+                "Container image \"\(container.image)\" already present on machine and can be accessed by the pod"
             actions.append(.event(.normal("Pulled", text, fieldPath: self.fieldPath)))
         case .success where container.imagePullPolicy == .never:
             let text = "Container image \"\(container.image)\" is not present with pull policy of Never"

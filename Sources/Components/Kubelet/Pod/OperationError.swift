@@ -1,9 +1,12 @@
-/// A failure of an operation whose text is all that matters: it goes into an event or a status.
+/// A failure of an operation whose text goes into an event or a status.
 struct OperationError: Error, Hashable, Sendable, CustomStringConvertible {
     /// The message shown to users.
     var description: String
+    /// True if a volume cannot be attached because the node has as many as it can take.
+    var isAttachmentLimit: Bool
 
-    init(_ description: String) {
+    init(_ description: String, isAttachmentLimit: Bool = false) {
         self.description = description
+        self.isAttachmentLimit = isAttachmentLimit
     }
 }

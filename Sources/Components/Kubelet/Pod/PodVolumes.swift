@@ -13,12 +13,16 @@ struct PodVolumes: Sendable {
     private enum Mount { case none, running, toRepeat }
 
     private static let backOff = BackOff(initial: .milliseconds(500), max: .seconds(122))
+    /// The time that other pods' volumes get to detach from a full node.
+    private static let limitPatience = Duration.seconds(120)
 
     private var state = State.unmounted
     private var mount = Mount.none
     /// The downward API values that the volumes show, or will when they are made.
     private var texts: [String?] = []
     private var backOff = Self.backOff
+    /// The time since which every mount has failed for the attachment limit.
+    private var limitedSince: Instant?
 
     var isMounted: Bool { if case .mounted = self.state { true } else { false } }
 
@@ -72,6 +76,20 @@ struct PodVolumes: Sendable {
             self.state = .failed(retryAt: self.backOff.retry(after: now) ?? now)
             actions.append(.event(.warning("FailedMount", error.description)))
         }
+    }
+
+    /// Returns the pod's end if its mounts keep failing for the node's attachment limit, so that its controller can
+    /// replace it on another node (KEP-4876).
+    mutating func rejection(after result: Result<Instant?, OperationError>, now: Instant) -> PodEnd? {
+        guard case .failure(let error) = result, error.isAttachmentLimit else {
+            self.limitedSince = nil
+            return nil
+        }
+        let since = self.limitedSince ?? now
+        self.limitedSince = since
+        guard now - since >= Self.limitPatience else { return nil }
+        let message = "Node has reached its volume attachment limit, rejecting pod. \(error)"
+        return .rejection("VolumeAttachmentLimitExceeded", message)
     }
 
     mutating func unmount(into actions: inout [PodAction]) {

@@ -25,7 +25,8 @@ struct HTTPProbeRequest: Sendable {
             }
         }
         if self.head.headers.first("user-agent") == nil {
-            self.head.headers.append("user-agent", "kube-\(sender)/1.32")
+            let release = ProductVersion.kubernetes.dropFirst().split(separator: ".").prefix(2).joined(separator: ".")
+            self.head.headers.append("user-agent", "kube-\(sender)/\(release)")
         }
         if self.head.headers.first("accept") == nil { self.head.headers.append("accept", "*/*") }
     }

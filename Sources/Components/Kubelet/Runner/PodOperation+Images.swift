@@ -1,18 +1,41 @@
 internal import Core
+internal import Identity
 internal import KubernetesAPI
 internal import KubernetesClient
+internal import Synchronization
 internal import Wire
 
 /// Images.
 extension PodOperation {
+    /// One way to log in to a registry.
+    private struct Credential {
+        var auth: CRI.AuthConfig?
+        var proofs = [PullLedger.anonymous]
+    }
+
+    /// Returns the container's image; nil if the node lacks it, or if the pod must first show that it can pull it.
     func inspectImage(_ name: String) async -> Result<PulledImage?, OperationError> {
         guard let container = self.snapshot.container(name) else { return .success(nil) }
         do throws(CRIError) {
-            let image = try await self.cri.imageStatus(container.image)
-            return .success(image.map { PulledImage(reference: $0.id, sizeBytes: $0.size) })
+            guard let image = try await self.cri.imageStatus(container.image), await self.mayUse(image, in: container)
+            else { return .success(nil) }
+            return .success(PulledImage(reference: image.id, sizeBytes: image.size))
         } catch {
             return .failure(OperationError("\(error)"))
         }
+    }
+
+    private func mayUse(_ image: CRI.Image, in container: CoreV1.Container) async -> Bool {
+        // With `Always`, the registry decides.
+        guard container.imagePullPolicy != .always,
+            self.shared.allowedImages.withLock({ $0[container.name] != image.id })
+        else { return true }
+        if let wanted = self.tools.pulls?.requirement(for: image) {
+            let proofs = await self.credentials(for: container.image).flatMap(\.proofs)
+            guard proofs.contains(where: { wanted.contains($0) }) else { return false }
+        }
+        self.shared.allowedImages.withLock { $0[container.name] = image.id }
+        return true
     }
 
     func pullImage(_ name: String) async -> Result<PulledImage, OperationError> {
@@ -29,20 +52,21 @@ extension PodOperation {
         }
         var failure = OperationError("no credentials")
         // Each matching credential is tried in turn, as in Kubernetes. Without any, the pull is anonymous.
-        let attempts = candidates.isEmpty ? [nil] : candidates.map(Optional.some)
-        for (position, auth) in attempts.enumerated() {
+        let attempts = candidates.isEmpty ? [Credential()] : candidates
+        for (position, credential) in attempts.enumerated() {
             // Another node must not stand in for a registry that may still accept the next credential.
             let acceptsCached = container.imagePullPolicy != .always && position == attempts.count - 1
-            do throws(CRIError) {
-                let reference = try await self.cri.pullImage(
-                    container.image,
-                    auth: auth,
-                    acceptsCached: acceptsCached,
-                    sandboxConfig: sandboxConfig
-                )
-                let size = try await self.cri.imageStatus(container.image)?.size ?? 0
-                let duration = self.context.clock.steady() - start
-                return .success(PulledImage(reference: reference, sizeBytes: size, duration: duration))
+            do {
+                var image = try await self.recordingPull(of: container, with: credential) {
+                    try await self.cri.pullImage(
+                        container.image,
+                        auth: credential.auth,
+                        acceptsCached: acceptsCached,
+                        sandboxConfig: sandboxConfig
+                    )
+                }
+                image.duration = self.context.clock.steady() - start
+                return .success(image)
             } catch {
                 failure = OperationError("\(error)")
             }
@@ -50,9 +74,41 @@ extension PodOperation {
         return .failure(failure)
     }
 
+    /// Runs a pull, which returns the image's reference, and records the credentials that it took.
+    private func recordingPull(
+        of container: CoreV1.Container,
+        with credential: Credential,
+        _ pull: () async throws -> String
+    ) async throws -> PulledImage {
+        let records = self.tools.pulls
+        var intent: PullLedger.Intent?
+        var isOutcomeKnown = true
+        defer { if let intent { records?.end(intent, isOutcomeKnown: isOutcomeKnown) } }
+        if let records, credential.auth != nil {
+            let begun = PullLedger.Intent(name: container.image, among: try await self.cri.listImages())
+            intent = begun
+            try await records.begin(begun)
+        }
+        let reference: String
+        do {
+            reference = try await pull()
+        } catch {
+            // The image may have arrived although the call was cancelled or its answer was lost.
+            let images = intent == nil ? [] : try? await self.cri.listImages()
+            isOutcomeKnown = images?.contains { intent?.mayHaveBrought($0) == true } == false
+            throw error
+        }
+        isOutcomeKnown = false
+        guard let image = try await self.cri.imageStatus(reference) else { return PulledImage(reference: reference) }
+        try await records?.add(credential.proofs, to: image)
+        isOutcomeKnown = true
+        self.shared.allowedImages.withLock { $0[container.name] = image.id }
+        return PulledImage(reference: reference, sizeBytes: image.size)
+    }
+
     /// The credentials for the image's registry from the pod's `imagePullSecrets`.
-    private func credentials(for image: String) async -> [CRI.AuthConfig] {
-        var found: [CRI.AuthConfig] = []
+    private func credentials(for image: String) async -> [Credential] {
+        var found: [Credential] = []
         for reference in self.pod.spec.imagePullSecrets {
             let namespace = self.pod.metadata.namespace
             guard let secret = try? await self.tools.cluster.secret(reference.name, namespace: namespace) else {
@@ -63,7 +119,14 @@ extension PodOperation {
                 self.tools.cluster.record(event, about: self.pod)
                 continue
             }
-            found += GuardedWork(pod: self.pod).run { PullSecret.find(in: secret.data, for: image) }
+            for auth in GuardedWork(pod: self.pod).run({ PullSecret.find(in: secret.data, for: image) }) {
+                // A copy of the Secret has the same content, and a Secret whose password was changed the same identity.
+                let content = [auth.serverAddress, auth.username, auth.password, auth.auth, auth.identityToken]
+                let identity = "\(namespace)/\(reference.name)/\(secret.metadata.uid)"
+                found.append(
+                    Credential(auth: auth, proofs: [HashName.sha256(content.joined(separator: "\n")), identity])
+                )
+            }
         }
         return found
     }

@@ -85,7 +85,10 @@ extension PodOperation {
                     try await self.shared.tokens.token(for: self.pod, $0, self.tools)
                 }
             } catch {
-                throw OperationError("MountVolume.SetUp failed for volume \"\(found.name)\" : \(error)")
+                throw OperationError(
+                    "MountVolume.SetUp failed for volume \"\(found.name)\" : \(error)",
+                    isAttachmentLimit: (error as? OperationError)?.isAttachmentLimit ?? false
+                )
             }
         }
         // The node status is reported at once, because `volumesInUse` keeps the volumes from being detached.

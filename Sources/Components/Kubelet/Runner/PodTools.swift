@@ -7,11 +7,13 @@ final class PodTools: Sendable {
     let cluster: any PodCluster
     /// The device and CPU managers.
     let resources: ResourceManager?
-    /// Nil without the feature gate DynamicResourceAllocation.
+    /// Nil without an API server.
     let claims: ClaimManager?
     let csi: CSIMounter?
     /// Nil where the runtime makes pods' cgroups.
     let cgroups: PodCgroups?
+    /// Nil without the feature gate KubeletEnsureSecretPulledImages.
+    let pulls: PullRecords?
     let users: UserNamespaces
     /// Signalled to have the node's status reported at once.
     let statusWakeup = WakeupSignal()
@@ -23,6 +25,7 @@ final class PodTools: Sendable {
         claims: ClaimManager? = nil,
         csi: CSIMounter? = nil,
         cgroups: PodCgroups? = nil,
+        pulls: PullRecords? = nil,
         users: UserNamespaces
     ) {
         self.context = context
@@ -31,6 +34,7 @@ final class PodTools: Sendable {
         self.claims = claims
         self.csi = csi
         self.cgroups = cgroups
+        self.pulls = pulls
         self.users = users
     }
 }

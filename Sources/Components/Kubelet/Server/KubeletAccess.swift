@@ -68,23 +68,26 @@ struct KubeletAccess: Sendable {
 
     private func decide(_ user: AuthenticationV1.UserInfo, _ attributes: RequestAttributes) async -> Decision {
         if self.options.authorization == .alwaysAllow { return .allowed }
-        let (verb, subresource) = (attributes.verb, attributes.subresource)
+        let (verb, subresources) = (attributes.verb, attributes.subresources)
         let name = "user=\(user.username), verb=\(verb), resource=nodes"
-        switch await self.reviewer.allows(user, .node(name: self.nodeName, subresource: subresource, verb: verb)) {
-        case true?: return .allowed
-        case false?: return .forbidden("Forbidden (\(name), subresource(s)=[\(subresource)])\n")
-        case nil: return .failed("Authorization error (\(name), subresource=\(subresource))")
+        for subresource in subresources {
+            switch await self.reviewer.allows(user, .node(name: self.nodeName, subresource: subresource, verb: verb)) {
+            case true?: return .allowed
+            case false?: continue
+            case nil: return .failed("Authorization error (\(name), subresource=\(subresource))")
+            }
         }
+        return .forbidden("Forbidden (\(name), subresource(s)=[\(subresources.joined(separator: " "))])\n")
     }
 }
 
 /// The authorization attributes of a request to the kubelet: a verb on a subresource of the node.
 struct RequestAttributes: Hashable, Sendable {
     var verb: String
-    /// The node's subresource.
-    var subresource: String
+    /// The node's subresources, any of which is enough. `proxy` also allows running commands in containers, so the
+    /// pages that only inform have their own (KEP-2862).
+    var subresources: [String]
 
-    /// Paths below `/stats`, `/metrics`, `/logs` and `/checkpoint` have their own subresources; all others are `proxy`.
     init(method: String, path: String) {
         self.verb =
             switch method {
@@ -96,11 +99,14 @@ struct RequestAttributes: Hashable, Sendable {
             default: ""
             }
         let first = path.prefix { $0 != "?" }.split(separator: "/", maxSplits: 1).first ?? ""
-        self.subresource =
+        self.subresources =
             switch first {
-            case "stats", "metrics", "checkpoint": String(first)
-            case "logs": "log"
-            default: "proxy"
+            case "stats", "metrics", "checkpoint", "statusz": [String(first)]
+            case "logs": ["log"]
+            case "flagz": ["configz"]
+            case "pods", "runningpods": ["pods", "proxy"]
+            case "healthz", "configz": [String(first), "proxy"]
+            default: ["proxy"]
             }
     }
 }

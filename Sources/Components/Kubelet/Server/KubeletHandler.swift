@@ -14,6 +14,7 @@ struct KubeletHandler: HTTPHandler {
     let pods: PodManager
     let streams: RuntimeStreams
     let access: KubeletAccess
+    let pages: ComponentPages
 
     func handle(_ request: HTTPServerRequest, _ response: HTTPResponseWriter) async {
         do {
@@ -38,6 +39,16 @@ struct KubeletHandler: HTTPHandler {
         }
         let target = RequestTarget(request.head.path)
         self.count(request.head.method, target)
+        let path = "/" + target.segments.joined(separator: "/")
+        if let page = self.pages.page(at: path, accept: request.head.headers.all("accept")) {
+            var headers: HTTPHeaders = ["content-type": page.contentType, "content-length": "\(page.text.utf8.count)"]
+            for (name, value) in page.fields { headers.set(name, value) }
+            return try await response.respond(
+                status: page.status,
+                headers: headers,
+                body: ByteBuffer(string: page.text)
+            )
+        }
         switch target.segments.first {
         case "healthz":
             self.context.counters.health.record("ping", type: "healthz", isGood: true)
@@ -100,8 +111,8 @@ struct KubeletHandler: HTTPHandler {
         // Only known paths become labels, or a client could create any number of series.
         let first = target.segments.first ?? ""
         let known: Set<String> = [
-            "attach", "configz", "containerLogs", "csi", "exec", "healthz", "logs", "metrics", "pods", "portForward",
-            "run", "stats",
+            "attach", "configz", "containerLogs", "csi", "exec", "flagz", "healthz", "logs", "metrics", "pods",
+            "portForward", "run", "stats", "statusz",
         ]
         let path = known.contains(first) ? first : "other"
         let isLong = ["attach", "exec", "portForward", "run"].contains(path) || target.query["follow"] == "true"

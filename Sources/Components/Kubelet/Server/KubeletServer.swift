@@ -39,6 +39,11 @@ final class KubeletServer: Sendable {
                     client: client,
                     clock: context.clock,
                     logger: context.logger
+                ),
+                pages: ComponentPages(
+                    name: "kubelet",
+                    paths: ["/configz", "/healthz", "/metrics"],
+                    clock: context.clock
                 )
             )
         )

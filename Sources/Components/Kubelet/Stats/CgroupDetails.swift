@@ -22,6 +22,7 @@ struct CgroupDetails: Sendable {
     var throttledPeriods: UInt64?
     var throttledSeconds: Double?
     var threads: UInt64?
+    var pressures: [PressureStall.Resource: PressureStall] = [:]
     /// By device number: `8:0`.
     var disks: [String: Disk] = [:]
 
@@ -40,6 +41,9 @@ struct CgroupDetails: Sendable {
             let limit = (text("cpu.max") ?? "").split(separator: " ").map { UInt64($0) }
             if limit.count == 2 { (self.quotaMicroseconds, self.periodMicroseconds) = (limit[0], limit[1]) }
             self.disks = Self.disks(unified: text("io.stat") ?? "")
+            for resource in PressureStall.Resource.allCases {
+                self.pressures[resource] = PressureStall(resource, group: group, layout: layout)
+            }
         } else {
             (self.cacheBytes, self.swapBytes) = (memory["total_cache"], memory["total_swap"])
             self.memoryLimitBytes = number("memory.limit_in_bytes").map { $0 >= 1 << 62 ? 0 : $0 }

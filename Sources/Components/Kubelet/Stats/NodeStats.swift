@@ -24,10 +24,11 @@ struct NodeStats {
                 now: self.context.clock.steady()
             )
             node["startTime"] = StatsFields.time(start)
-            node["cpu"] = self.fields.cpu(nanoseconds: time.nanoseconds, rate: rate)
+            node["cpu"] = self.fields.cpu(nanoseconds: time.nanoseconds, rate: rate, psi: Self.psi(.cpu))
         }
         node["memory"] = Files.line("/proc/meminfo").flatMap(self.memory)
         guard !self.isShort else { return .object(node) }
+        node["io"] = self.fields.io(psi: Self.psi(.io))
         node["network"] = Files.line("/proc/net/dev").flatMap { self.fields.network(Self.interfaces($0)) }
         if let usage = try? self.context.system.usage(ofFileSystemAt: self.context.configuration.rootDirectory) {
             node["fs"] = .object(self.fields.files(usage))
@@ -58,10 +59,16 @@ struct NodeStats {
 
     private func memory(_ text: String) -> JSONValue? {
         guard let reading = NodeUsageReader.memory(text) else { return nil }
-        return [
+        var fields: JSONObject = [
             "time": StatsFields.time(self.fields.now), "availableBytes": .integer(reading.available),
             "usageBytes": .integer(NodeUsageReader.usedMemory(text) ?? reading.capacity - reading.available),
             "workingSetBytes": .integer(reading.capacity - reading.available),
         ]
+        fields["psi"] = Self.psi(.memory)
+        return .object(fields)
+    }
+
+    private static func psi(_ resource: PressureStall.Resource) -> JSONValue? {
+        StatsFields.psi(PressureStall(ofMachine: resource))
     }
 }

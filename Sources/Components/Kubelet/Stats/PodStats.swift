@@ -36,6 +36,7 @@ struct PodStats {
             if !isShort {
                 let logs = await Self.measure(self.paths.logs + "/" + stats.attributes.metadata.name)
                 let layer = stats.writableLayer
+                fields["io"] = self.fields.io(psi: StatsFields.psi(stats.io.psi))
                 fields["rootfs"] = .object(
                     self.fields.files(bytes: layer.usedBytes.value, inodes: layer.inodesUsed.value, on: system)
                 )
@@ -51,6 +52,7 @@ struct PodStats {
         result["cpu"] = self.fields.cpu(usage.cpu, rate: rate)
         result["memory"] = self.fields.memory(usage.memory)
         guard !isShort else { return .object(result) }
+        result["io"] = self.fields.io(psi: StatsFields.psi(usage.io.psi))
         let named = [usage.network.defaultInterface].filter { !$0.name.isEmpty } + usage.network.interfaces
         result["network"] = self.fields.network(named.map(NetworkCounters.init))
         result["volume"] = .array(await self.volumes(system, &used))

@@ -14,13 +14,37 @@ struct StatsFields {
     static func number(_ value: UInt64) -> JSONValue { .integer(Int64(clamping: value)) }
 
     func cpu(_ usage: CRI.CpuUsage, rate: UInt64) -> JSONValue {
-        self.cpu(nanoseconds: usage.usageCoreNanoSeconds.value, rate: rate)
+        self.cpu(nanoseconds: usage.usageCoreNanoSeconds.value, rate: rate, psi: Self.psi(usage.psi))
     }
 
-    func cpu(nanoseconds: UInt64, rate: UInt64) -> JSONValue {
-        [
+    func cpu(nanoseconds: UInt64, rate: UInt64, psi: JSONValue?) -> JSONValue {
+        var fields: JSONObject = [
             "time": self.time, "usageNanoCores": Self.number(rate), "usageCoreNanoSeconds": Self.number(nanoseconds),
         ]
+        fields["psi"] = psi
+        return .object(fields)
+    }
+
+    /// Returns the I/O stats, which consist of the pressure alone.
+    func io(psi: JSONValue?) -> JSONValue? { psi.map { ["time": self.time, "psi": $0] } }
+
+    /// Returns the pressure stall information of a runtime's stats (KEP-4205); nil if they have none.
+    static func psi(_ stats: CRI.PsiStats) -> JSONValue? {
+        guard stats.underlying.has(1) || stats.underlying.has(2) else { return nil }
+        let times = [stats.full, stats.some].map { Self.times($0.total, $0.avg10, $0.avg60, $0.avg300) }
+        return ["full": times[0], "some": times[1]]
+    }
+
+    static func psi(_ stall: PressureStall?) -> JSONValue? {
+        guard let stall else { return nil }
+        let times = [stall.full, stall.some].map {
+            Self.times($0.nanoseconds, $0.average10, $0.average60, $0.average300)
+        }
+        return ["full": times[0], "some": times[1]]
+    }
+
+    private static func times(_ total: UInt64, _ short: Double, _ medium: Double, _ long: Double) -> JSONValue {
+        ["total": Self.number(total), "avg10": .double(short), "avg60": .double(medium), "avg300": .double(long)]
     }
 
     func memory(_ usage: CRI.MemoryUsage) -> JSONValue {
@@ -32,6 +56,7 @@ struct StatsFields {
         fields["rssBytes"] = Self.number(usage.rssBytes.value)
         fields["pageFaults"] = Self.number(usage.pageFaults.value)
         fields["majorPageFaults"] = Self.number(usage.majorPageFaults.value)
+        fields["psi"] = Self.psi(usage.psi)
         return .object(fields)
     }
 

@@ -9,28 +9,27 @@ internal import Wire
 /// A pod's range is recorded in its directory, in the format of Kubernetes' kubelet, and is free again once that
 /// directory is gone.
 struct UserNamespaces: Sendable {
-    private static let idsPerPod: UInt32 = 65_536
-
     /// The parent of the pod directories.
     private let directory: String
-    private let podsMax: UInt32
+    private let idsPerPod: Int64
+    private let podsMax: Int
     /// One pod at a time looks for a range.
     private let choice = KeyedLock()
 
     init(_ configuration: Kubelet.Configuration) {
         self.directory = "\(configuration.rootDirectory)/pods"
-        // The number of ranges is limited by the 32-bit ID space.
-        self.podsMax = min(UInt32(clamping: configuration.maxPods), .max / Self.idsPerPod - 1)
+        self.idsPerPod = configuration.userIDsPerPod
+        self.podsMax = max(1, configuration.maxPods)
     }
 
     /// Returns the CRI user namespace of a pod, whose directory must exist; nil if the pod uses the host's users.
     func namespace(for pod: CoreV1.Pod) async throws -> CRI.UserNamespace? {
         guard pod.spec.hostUsers == false else { return nil }
         let uid = pod.metadata.uid
-        let first = try await self.choice.with("") { try await FileThreads.run { try self.range(of: uid) } }
+        let range = try await self.choice.with("") { try await FileThreads.run { try self.range(of: uid) } }
         let ids = CRI.IDMapping {
-            $0.hostId = first
-            $0.length = Self.idsPerPod
+            $0.hostId = UInt32(clamping: range.lowerBound)
+            $0.length = UInt32(clamping: range.count)
         }
         return CRI.UserNamespace {
             $0.mode = .pod
@@ -39,16 +38,19 @@ struct UserNamespaces: Sendable {
         }
     }
 
-    private func range(of uid: String) throws -> UInt32 {
-        if let first = self.noted(uid) { return first }
-        let taken = Set(try Files.names(in: self.directory).compactMap(self.noted))
-        // The first range is the machine's own.
-        let all = (1...max(1, self.podsMax)).lazy.map { $0 * Self.idsPerPod }
-        guard let free = all.first(where: { !taken.contains($0) }) else {
+    private func range(of uid: String) throws -> Range<Int64> {
+        if let range = self.noted(uid) { return range }
+        // Pods keep their ranges when `idsPerPod` changes, so those may have any size.
+        let taken = try Files.names(in: self.directory).compactMap(self.noted)
+        // The first range is the machine's own, and the last ID is not valid.
+        let size = self.idsPerPod
+        let all = stride(from: size, through: Int64(UInt32.max) - size, by: Int(size)).lazy.map { $0..<$0 + size }
+        guard taken.count < self.podsMax, let free = all.first(where: { new in !taken.contains { $0.overlaps(new) } })
+        else {
             throw OperationError("could not find an empty slot to allocate a user namespace")
         }
         let mapping: JSONValue = [
-            ["hostId": .integer(Int64(free)), "containerId": 0, "length": .integer(Int64(Self.idsPerPod))]
+            ["hostId": .integer(free.lowerBound), "containerId": 0, "length": .integer(size)]
         ]
         let json: JSONValue = ["uidMappings": mapping, "gidMappings": mapping]
         try Files.replace(self.note(uid), with: json.encoded)
@@ -57,8 +59,11 @@ struct UserNamespaces: Sendable {
 
     private func note(_ uid: String) -> String { "\(self.directory)/\(uid)/userns" }
 
-    private func noted(_ uid: String) -> UInt32? {
+    private func noted(_ uid: String) -> Range<Int64>? {
         guard let bytes = try? Files.read(self.note(uid)), let json = try? JSONParser.parse(bytes) else { return nil }
-        return json["uidMappings"]?.array?.first?["hostId"]?.integer.flatMap { UInt32(exactly: $0) }
+        let mapping = json["uidMappings"]?.array?.first
+        func number(_ name: String) -> UInt32? { mapping?[name]?.integer.flatMap { UInt32(exactly: $0) } }
+        guard let first = number("hostId"), let length = number("length") else { return nil }
+        return Int64(first)..<Int64(first) + Int64(length)
     }
 }

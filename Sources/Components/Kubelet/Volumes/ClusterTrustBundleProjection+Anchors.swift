@@ -5,7 +5,7 @@ internal import Wire
 extension CoreV1.ClusterTrustBundleProjection {
     /// The file's content: the trust anchors of the bundles that it selects, each once and in canonical PEM (KEP-3257).
     /// - Throws: if it selects none and is not optional.
-    func anchors(among bundles: [CertificatesV1alpha1.ClusterTrustBundle]) throws(OperationError) -> String {
+    func anchors(among bundles: [CertificatesV1beta1.ClusterTrustBundle]) throws(OperationError) -> String {
         let selector = self.labelSelector.flatMap { try? LabelSelector($0) }
         let selected = bundles.filter { bundle in
             if let name = self.name { return bundle.metadata.name == name }

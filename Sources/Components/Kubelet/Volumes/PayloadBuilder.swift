@@ -21,7 +21,7 @@ struct PayloadBuilder {
     let references: ReferencedObjects
     /// The tokens, by their projections. Several volumes may have different tokens under the same path.
     var tokens: [CoreV1.ServiceAccountTokenProjection: Token] = [:]
-    var trustBundles: [CertificatesV1alpha1.ClusterTrustBundle] = []
+    var trustBundles: [CertificatesV1beta1.ClusterTrustBundle] = []
 
     /// Throws if `sizeBytes` exceeds the limit for one pod's volumes.
     static func check(sizeBytes: Int) throws(OperationError) {

@@ -55,6 +55,11 @@ struct VolumeMounter {
             try self.giveToGroup(persistent, at: place, isReadOnly: source.persistentVolumeClaim?.readOnly ?? false)
             return place
         }
+        if source.gitRepo != nil {
+            throw OperationError(
+                "git-repo volume plugin has been disabled; clone into an emptyDir with an init container"
+            )
+        }
         // A volume without a source is an empty directory.
         if source.underlying.isEmpty { return try self.mount(CoreV1.EmptyDirVolumeSource(), named: volume.name) }
         throw OperationError("no volume plugin matched")

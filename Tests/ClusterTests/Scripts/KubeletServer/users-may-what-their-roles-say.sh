@@ -17,8 +17,8 @@ spec:
 YAML
 running() { k get pod probed | grep Running; }; until_true running
 for name in nobody reader owner; do k create serviceaccount $name >/dev/null; done
-k create clusterrole metrics --verb=get --resource=nodes/metrics,nodes/stats >/dev/null
-k create clusterrole proxy --verb='*' --resource=nodes/proxy,nodes/log >/dev/null
+k create clusterrole metrics --verb=get --resource=nodes/metrics,nodes/stats,nodes/statusz >/dev/null
+k create clusterrole proxy --verb='*' --resource=nodes/proxy,nodes/log,nodes/configz >/dev/null
 k create clusterrolebinding reader --clusterrole=metrics --serviceaccount=default:reader >/dev/null
 k create clusterrolebinding owner --clusterrole=proxy --serviceaccount=default:owner >/dev/null
 # The kubelet remembers a refusal.

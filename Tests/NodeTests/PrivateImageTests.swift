@@ -1,0 +1,42 @@
+import Core
+import KubernetesAPI
+import Synchronization
+import Testing
+import Wire
+
+@testable import Kubelet
+
+/// An image that one pod has pulled with a Secret.
+@Suite(asRoot) struct PrivateImageTests {
+    @Test func otherPodsNeedTheCredentialsEvenAfterARestart() async throws {
+        try await RuntimeFixture.run { runtime in
+            try await CountingRegistry(BusyboxImage(in: runtime.scratch), needsLogin: true).serving { image in
+                let cluster = KubeletFixture.Cluster()
+                let login = #"{"\#(PullSecret.host(of: image))":{"username":"ada","password":"secret"}}"#
+                let secret = CoreV1.Secret { $0.data = [".dockercfg": Array(login.utf8)] }
+                cluster.state.withLock { $0.secrets = ["owner": secret, "copy": secret] }
+                // Each pod names the Secret of its own name, and has a kubelet of its own.
+                let pods: [(String, CoreV1.PullPolicy, String)] = [
+                    ("owner", .ifNotPresent, "Completed"), ("stranger", .ifNotPresent, "ErrImagePull"),
+                    ("sneak", .never, "ErrImageNeverPull"), ("copy", .never, "Completed"),
+                ]
+                for (name, policy, outcome) in pods {
+                    try await KubeletFixture.run(runtime, cluster) { kubelet in
+                        let pod = kubelet.pod(name, "true") { pod in
+                            pod.spec.restartPolicy = .never
+                            pod.spec.containers[0].image = image
+                            pod.spec.containers[0].imagePullPolicy = policy
+                            pod.spec.imagePullSecrets = [CoreV1.LocalObjectReference { $0.name = name }]
+                        }
+                        kubelet.pods.update(pod)
+                        _ = try await kubelet.wait(for: pod) { status in
+                            let state = status.containerStatuses.first?.state
+                            return (state?.waiting?.reason ?? state?.terminated?.reason) == outcome
+                        }
+                        try await kubelet.delete(pod)
+                    }
+                }
+            }
+        }
+    }
+}
