@@ -1,17 +1,27 @@
+import Foundation
+import TestSupport
 import Testing
 
-/// Dynamic resource allocation in a whole cluster, up to the driver, for which `ClaimManagerTests` stand.
+/// Dynamic resource allocation in a whole cluster, with the manifests and the example driver of the guide.
 struct DeviceClaimTests {
-    @Test(.isolatedMachine) func aClaimIsMadeAllocatedAndGivenBack() throws {
-        let output = try IsolatedMachine.run(ShellScript.text("DeviceClaim/a-claim-is-made-allocated-and-given-back"))
-        let first = ["plugin name d.io not found", "1 cannot allocate all claims", "a-gpu- allocated,reserved"]
-        #expect(output["first"] == (first + ["b-gpu- pending"]).joined(separator: "\n"), "\(output)")
+    private static let guide = URL(filePath: #filePath).deletingLastPathComponent().path + "/../../Sources/Guide.docc"
+
+    @Test(.isolatedMachine, .needs(TestTools.python)) func aClaimIsMadeAllocatedAndGivenBack() throws {
+        let variables = ["PYTHON": TestTools.python, "GUIDE": Self.guide]
+        let script = ShellScript.text("DeviceClaim/a-claim-is-made-allocated-and-given-back", variables: variables)
         let node = [
             "resourceslice.resource.k8s.io/own created", "can only create ResourceSlice with the same",
             "no relationship found", "resourceslice.resource.k8s.io/own",
         ]
-        #expect(output["node"] == node.joined(separator: "\n"), "\(output)")
-        #expect(output["second"] == "b-gpu- allocated,reserved", "\(output)")
-        #expect(output["namespace"] == "No resources found", "\(output)")
+        let expected = [
+            "claim": "large\ndisk/large",
+            "extended": "small\n1 cannot allocate all claims",
+            "health": "claim:work/disk Healthy\nUnhealthy marked as broken",
+            "pod resources": "directory=large\ndirectory=small",
+            "node": node.joined(separator: "\n"),
+            "taint": "1 pod would be evicted\nplain waiting\n/scratch/large",
+            "namespace": "No resources found",
+        ]
+        KubectlScript.compare(try IsolatedMachine.run(script), expected)
     }
 }

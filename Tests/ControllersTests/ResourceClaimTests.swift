@@ -7,12 +7,12 @@ import Wire
 
 /// The life of ResourceClaims beside that of their pods.
 struct ResourceClaimTests {
-    private typealias Claim = ResourceV1beta1.ResourceClaim
+    private typealias Claim = ResourceV1.ResourceClaim
 
-    private static let template = ResourceV1beta1.ResourceClaimTemplate {
+    private static let template = ResourceV1.ResourceClaimTemplate {
         ($0.metadata.namespace, $0.metadata.name) = ("default", "one-gpu")
         $0.spec.metadata.labels = ["a": "b"]
-        $0.spec.spec.devices.requests = [ResourceV1beta1.DeviceRequest { $0.name = "gpu" }]
+        $0.spec.spec.devices.requests = [ResourceV1.DeviceRequest { $0.name = "gpu" }]
     }
 
     private var simulation = Simulation([ResourceClaimController(), ResourceClaimCleaner()])
@@ -40,7 +40,7 @@ struct ResourceClaimTests {
         let pod = try #require(self.simulation.world.get(CoreV1.Pod.self, Self.key(name)))
         self.simulation.change(Claim.self, Self.key(claim)) {
             $0.metadata.finalizers = [ResourceClaims.finalizer]
-            $0.status.allocation = ResourceV1beta1.AllocationResult()
+            $0.status.allocation = ResourceV1.AllocationResult()
             $0.status.reservedFor = [ResourceClaims.consumer(pod)]
         }
         self.simulation.settle()

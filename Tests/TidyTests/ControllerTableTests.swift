@@ -7,14 +7,14 @@ struct ControllerTableTests {
     private static let upstream = """
         bootstrap-signer certificatesigningrequest-approving certificatesigningrequest-cleaner
         certificatesigningrequest-signing cloud-node-lifecycle clusterrole-aggregation cronjob daemonset deployment
-        disruption endpoints endpointslice endpointslice-mirroring ephemeral-volume garbage-collector
-        horizontal-pod-autoscaler job kube-apiserver-serving-clustertrustbundle-publisher
-        legacy-serviceaccount-token-cleaner namespace node-ipam node-lifecycle node-route
-        persistentvolume-attach-detach persistentvolume-binder persistentvolume-expander persistentvolume-protection
-        persistentvolumeclaim-protection pod-garbage-collector replicaset replicationcontroller resourceclaim
-        resourcequota root-ca-certificate-publisher selinux-warning service-cidr service-lb serviceaccount
-        serviceaccount-token statefulset storage-version-migrator storageversion-garbage-collector taint-eviction
-        token-cleaner ttl-after-finished ttl validatingadmissionpolicy-status volumeattributesclass-protection
+        device-taint-eviction disruption endpoints endpointslice endpointslice-mirroring ephemeral-volume
+        garbage-collector horizontal-pod-autoscaler job kube-apiserver-serving-clustertrustbundle-publisher
+        legacy-serviceaccount-token-cleaner namespace node-ipam node-lifecycle node-route persistentvolume-attach-detach
+        persistentvolume-binder persistentvolume-expander persistentvolume-protection persistentvolumeclaim-protection
+        pod-garbage-collector replicaset replicationcontroller resourceclaim resourcequota root-ca-certificate-publisher
+        selinux-warning service-cidr service-lb serviceaccount serviceaccount-token statefulset storage-version-migrator
+        storageversion-garbage-collector taint-eviction token-cleaner ttl-after-finished ttl
+        validatingadmissionpolicy-status volumeattributesclass-protection
         """
 
     @Test func everyControllerHasATestOrAReason() throws {

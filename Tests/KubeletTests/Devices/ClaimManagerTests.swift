@@ -36,30 +36,30 @@ final class ClaimManagerTests: Sendable {
         let info = PluginRegistration.PluginInfo { ($0.name, $0.supportedVersions) = ("d.io", ["v1beta1.DRAPlugin"]) }
         if withDriver { try await drivers.handler.add(info, "\(self.directory)/driver.sock") }
         return try ClaimManager(directory: "\(self.directory)/claims", drivers: drivers) { key in
-            ResourceV1beta1.ResourceClaim {
+            ResourceV1.ResourceClaim {
                 ($0.metadata.namespace, $0.metadata.name, $0.metadata.uid) = ("ns", key.name, key.name)
                 $0.status.reservedFor = ["a", "b", "c"].map { ResourceClaims.consumer(Self.pod($0)) }
-                let result = ResourceV1beta1.DeviceRequestAllocationResult { ($0.driver, $0.device) = ("d.io", "d0") }
-                $0.status.allocation = ResourceV1beta1.AllocationResult { $0.devices.results = [result] }
+                let result = ResourceV1.DeviceRequestAllocationResult { ($0.driver, $0.device) = ("d.io", "d0") }
+                $0.status.allocation = ResourceV1.AllocationResult { $0.devices.results = [result] }
             }
         }
     }
 
     private func withDriver(_ body: () async throws -> Void) async throws {
         try Files.makeDirectories(self.directory)
-        let router = GRPCRouter()
-        router.register(DRAPluginAPI.DRAPluginService.nodePrepareResources) { request, _ in
+        let (router, beta) = (GRPCRouter(), DriverLedger.Instance(driver: "d.io", socket: "", version: "v1beta1"))
+        router.register(beta.method(DRAPluginAPI.DRAPluginService.nodePrepareResources)) { request, _ in
             let uid = request.claims[0].uid
             self.calls.withLock { $0.append("prepare \(uid)") }
             let answer = DRAPluginAPI.NodePrepareResourceResponse {
                 $0.error = self.failure.withLock { $0 }
                 $0.devices = ["x", "y"].map { name in
-                    DRAPluginAPI.Device { ($0.requestNames, $0.cdiDeviceIds) = ([name], ["d.io/gpu=\(name)"]) }
+                    DRAPluginAPI.Device { ($0.requestNames, $0.cdiDeviceIds) = (["\(name)/sub"], ["d.io/gpu=\(name)"]) }
                 }
             }
             return DRAPluginAPI.NodePrepareResourcesResponse { $0.claims = [uid: answer] }
         }
-        router.register(DRAPluginAPI.DRAPluginService.nodeUnprepareResources) { request, _ in
+        router.register(beta.method(DRAPluginAPI.DRAPluginService.nodeUnprepareResources)) { request, _ in
             let uid = request.claims[0].uid
             self.calls.withLock { $0.append("unprepare \(uid)") }
             let answer = DRAPluginAPI.NodeUnprepareResourceResponse { $0.error = self.failure.withLock { $0 } }
@@ -94,6 +94,8 @@ final class ClaimManagerTests: Sendable {
             #expect(self.calls.withLock { $0 } == ["prepare shared"])
 
             let restarted = try await self.manager()
+            let health = restarted.health(of: b.spec.containers[0], in: b).flatMap(\.resources)
+            #expect(health.map { "\($0.resourceID) \($0.health)" } == ["d.io/gpu=y Unknown"])
             let next = Self.pod("c", claim: "next")
             #expect(await self.error { try await restarted.prepare(next) }.contains("still prepared"))
             try await restarted.release { $0 == "b" }
@@ -103,15 +105,27 @@ final class ClaimManagerTests: Sendable {
         }
     }
 
+    @Test func sharesAndAdminAccessAreInNobodysWay() {
+        func record(_ uid: String, share: String? = nil, isAdmin: Bool? = nil) -> ClaimRecord {
+            let result = ResourceV1.DeviceRequestAllocationResult { ($0.shareID, $0.adminAccess) = (share, isAdmin) }
+            let allocation = ResourceV1.AllocationResult { $0.devices.results = [result] }
+            return ClaimRecord(ResourceV1.ResourceClaim { ($0.metadata.uid, $0.status.allocation) = (uid, allocation) })
+        }
+        #expect(record("a").isInTheWay(of: record("b")))
+        #expect(!record("a").isInTheWay(of: record("b", isAdmin: true)))
+        #expect(!record("a", share: "1").isInTheWay(of: record("b", share: "2")))
+        #expect(record("a", share: "1").isInTheWay(of: record("a", share: "2")))
+    }
+
     @Test func aClaimThatFailedIsUnpreparedAllTheSame() async throws {
         try await self.withDriver {
             let absent = try await self.manager(withDriver: false)
             #expect(await self.error { try await absent.prepare(Self.pod("z")) }.contains("is not allowed to use"))
-            #expect(await self.error { try await absent.prepare(Self.pod("a")) }.contains("d.io not found in the list"))
+            #expect(await self.error { try await absent.prepare(Self.pod("a")) }.contains("d.io is not registered"))
             let manager = try await self.manager()
             self.failure.withLock { $0 = "on fire" }
             let failure = await self.error { try await manager.prepare(Self.pod("a")) }
-            #expect(failure == "NodePrepareResources failed for claim ns/shared: on fire")
+            #expect(failure == "NodePrepareResources failed for ResourceClaim shared: on fire")
             #expect(await self.error { try await manager.release { _ in true } }.hasSuffix("on fire"))
             self.failure.withLock { $0 = "" }
             for _ in 1...2 { try await manager.release { _ in true } }

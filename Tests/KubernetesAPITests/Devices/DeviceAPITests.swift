@@ -7,64 +7,63 @@ import Testing
 import Wire
 
 /// The API of dynamic resource allocation. `answers.jsonl` has what kube-apiserver 1.32.3 made of each object.
+/// Validation is tested by the transcript `devices.txt`.
 struct DeviceAPITests {
-    private static let gates = FeatureGates([.dynamicResourceAllocation])
-
-    @Test func defaultsWireFormatAndErrorsAreKubeAPIServers() throws {
+    @Test func objectsOfTheBetaVersionConvertWithoutLoss() throws {
         let path = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "answers.jsonl")
         let lines = try Data(contentsOf: path).split(separator: UInt8(ascii: "\n"))
-        #expect(lines.count > 30)
+        #expect(lines.count >= 4)
         for line in lines {
             let answer = try JSONParser.parse(Array(line))
             let sent = try #require(answer["sent"])
-            let kind = GroupVersionKind(apiVersion: sent["apiVersion"]?.string ?? "", kind: sent["kind"]?.string ?? "")
-            let resource = try #require(ResourceRegistry.builtIn(with: Self.gates).resource(of: kind))
-            var object = try Message(resource.schema, json: sent.encoded)
-            Defaults.apply(to: &object)
-            let causes = answer["causes"]?.array?.compactMap(\.string) ?? []
-            #expect(Validation.create(object, resource, features: Self.gates).map(\.description) == causes)
-            guard let stored = answer["stored"] else { continue }
-            #expect(object[2] == (try Message(resource.schema, json: stored.encoded))[2])
-            let bytes = Base64.decode(answer["protobuf"]?.string ?? "").bytes ?? []
-            let decoded = try Message(resource.schema, protobuf: bytes).jsonValue
-            for part in ["spec", "status"] {
-                #expect(decoded[part]?.encoded == stored[part]?.encoded, "\(kind) \(part)")
-            }
-        }
-    }
-
-    @Test func theGroupIsServedOnlyWithItsGate() {
-        #expect(!ResourceRegistry.builtIn.groups.contains { $0.group == "resource.k8s.io" })
-        #expect(ResourceRegistry.builtIn.resources(group: "resource.k8s.io", version: "v1beta1").isEmpty)
-        #expect(
-            ResourceRegistry.builtIn(with: Self.gates).resources(group: "resource.k8s.io", version: "v1beta1").count
-                == 4
-        )
-    }
-
-    @Test func anAllocationDoesNotChangeAndReservationsNeedOne() throws {
-        func errors(from old: String, to new: String) throws -> [String] {
-            let claims = try [old, new].map { status in
-                let metadata = #""metadata":{"name":"c","namespace":"n","resourceVersion":"1"}"#
-                let spec = #""spec":{"devices":{"requests":[{"name":"r"}]}}"#
-                return try ResourceV1beta1.ResourceClaim(
-                    json: Array("{\(metadata),\(spec),\"status\":{\(status)}}".utf8)
+            func resource(_ version: String) throws -> ResourceDefinition {
+                let kind = GroupVersionKind(
+                    group: "resource.k8s.io",
+                    version: version,
+                    kind: sent["kind"]?.string ?? ""
                 )
+                return try #require(ResourceRegistry.known(kind))
             }
-            let resource = try #require(ResourceV1beta1.ResourceClaim.resourceDefinition)
-            return Validation.update(claims[1].underlying, from: claims[0].underlying, resource, subresource: "status")
-                .map { "\($0.field)" }
+            let (beta, stable) = (try resource("v1beta1"), try resource("v1"))
+            var object = try Message(beta.schema, json: sent.encoded)
+            Defaults.apply(to: &object)
+            let stored = try Message(beta.schema, protobuf: Base64.decode(answer["protobuf"]?.string ?? "").bytes ?? [])
+            #expect(object.jsonValue["spec"] == stored.jsonValue["spec"])
+            let converted = DeviceConversion.convert(stored, to: stable.schema)
+            #expect(Validation.create(converted, stable).isEmpty)
+            #expect(DeviceConversion.convert(converted, to: beta.schema) == stored)
         }
-        func allocation(_ device: String, for request: String = "r") -> String {
-            let result = #"{"request":"\#(request)","driver":"d.io","pool":"p","device":"\#(device)"}"#
-            return #""allocation":{"devices":{"results":[\#(result)]}}"#
+    }
+
+    @Test func betaVersionsAreServedOnRequest() throws {
+        func versions(gates: String = "", _ config: String) throws -> [String] {
+            var features = try FeatureGates(parsing: gates)
+            try features.apply(runtimeConfig: config)
+            return ResourceRegistry.builtIn(with: features).resources.filter { $0.kind == "DeviceClass" }.map(\.version)
         }
-        let reserved = #""reservedFor":[{"resource":"pods","name":"p","uid":"u"}]"#
-        #expect(try errors(from: "", to: "\(allocation("a")),\(reserved)") == [])
-        #expect(try errors(from: allocation("a"), to: "") == [])
-        #expect(try errors(from: "", to: reserved) == ["status.reservedFor"])
-        #expect(try errors(from: allocation("a"), to: allocation("b")) == ["status.allocation"])
-        #expect(try errors(from: "", to: allocation("a", for: "s")) == ["status.allocation.devices.results[0].request"])
+        #expect(try versions("apps/v1=true") == ["v1"])
+        #expect(try versions("resource.k8s.io/v1beta2") == ["v1", "v1beta2"])
+        #expect(try versions("api/beta=true,resource.k8s.io/v1beta2=false") == ["v1", "v1beta1"])
+        #expect(try versions(gates: "AllBeta=true", "") == ["v1", "v1beta1"])
+        for wrong in ["apps/v1=false", "api/all=false", "resource.k8s.io/v1alpha3", "api/beta=maybe"] {
+            #expect(throws: FeatureGates.ParsingError.self) { try versions(wrong) }
+        }
+    }
+
+    @Test func aPodPaysForOnlyOneClaimOfItsExtendedResources() throws {
+        let container = #"{"resources":{"requests":{"d.io/gpu":"2"}}}"#
+        let pod = try CoreV1.Pod(json: Array(#"{"metadata":{"uid":"u"},"spec":{"containers":[\#(container)]}}"#.utf8))
+        let claims = try ["first", "second"].map { name in
+            let json = """
+                {"metadata":{"name":"\(name)","annotations":{"\(ResourceClaims.extendedAnnotation)":"true"},
+                 "ownerReferences":[{"kind":"Pod","uid":"u","controller":true}]},"spec":{"devices":{"requests":[
+                 {"firstAvailable":[{"deviceClassName":"c","count":3},{"deviceClassName":"c","count":1}]}]}}}
+                """
+            return try ResourceV1.ResourceClaim(json: Array(json.utf8))
+        }
+        let classes = [ResourceV1.DeviceClass { ($0.metadata.name, $0.spec.extendedResourceName) = ("c", "d.io/gpu") }]
+        let (quota, now) = (DeviceQuota(classes: classes, claims: claims), Instant(nanosecondsSinceEpoch: 0))
+        #expect(claims.map { quota.usage(of: $0, pod: pod, now: now)["requests.d.io/gpu"]?.value } == [1, 3])
     }
 
     @Test(
@@ -79,6 +78,7 @@ struct DeviceAPITests {
             ("device.attributes['d.io'].firmware.isGreaterThan(semver('1.2.3-rc.9'))", true),
             ("device.attributes['d.io'].firmware == semver('1.2.3-rc.10+build')", true),
             ("device.attributes['d.io'].firmware.minor() == 2 && !isSemver('1.02.3')", true),
+            ("cel.bind(own, device.attributes['d.io'], own.busy || device.allowMultipleAllocations)", false),
             ("device.attributes['d.io'].missing", nil),
             ("device.attributes['d.io'].cores", nil),
         ] as [(String, Bool?)]
@@ -88,7 +88,7 @@ struct DeviceAPITests {
             {"attributes": {"cores": {"int": 0}, "busy": {"bool": false}, "e.io/model": {"string": "a100"},
              "firmware": {"version": "1.2.3-rc.10"}}, "capacity": {"memory": {"value": "1Gi"}}}
             """
-        let device = try ResourceV1beta1.BasicDevice(json: Array(json.utf8))
+        let device = try ResourceV1.Device(json: Array(json.utf8))
         let program = try DeviceSelectorProgram(expression)
         #expect((try? program.matches(device, driver: "d.io")) == expected)
     }

@@ -23,6 +23,7 @@ extension ClusterOptions {
         @OptionGroup var services: APIServerServiceFlags
         @OptionGroup var tokens: APIServerTokenFlags
         @OptionGroup var history: HistoryFlags
+        @OptionGroup var versions: APIVersionFlags
         @OptionGroup var dashboard: DashboardFlags
         @Option(help: "EncryptionConfiguration file, such as one for KMS, to use instead of the cluster's own keys.")
         var encryptionProviderConfig: String?
@@ -49,10 +50,10 @@ extension ClusterOptions {
         if self.isMultiNode { configuration.anonymousPaths?.insert(ClusterInfo.path) }
         configuration.history = HistoryRetention(quotaBytes: self.builtInStoreQuotaBytes)
         configuration.recordsUsageCharts = true
+        configuration.features = self.features
         if !self.arguments(of: .apiServer).isEmpty { try self.applyServerFlags(to: &configuration) }
         configuration.encryptionProviderConfig = self.userEncryptionPath ?? ClusterLayout(self).encryption
         configuration.takesBootstrapTokens = true
-        configuration.features = self.features
         configuration.audit = self.audit
         configuration.serviceCIDRs = self.serviceRanges.map(\.description)
         configuration.advertiseAddress = self.nodeAddress
@@ -65,6 +66,7 @@ extension ClusterOptions {
         try flags.services.apply(to: &configuration)
         try flags.access.apply(to: &configuration)
         try flags.requests.apply(to: &configuration)
+        try flags.versions.apply(to: &configuration.features)
         try flags.history.apply(to: &configuration, quotaBytes: self.builtInStoreQuotaBytes)
         _ = try flags.dashboard.login(at: configuration.openIDIssuers, logger: Logger(label: "dashboard"))
         let modes = Set(configuration.authorizationModes)

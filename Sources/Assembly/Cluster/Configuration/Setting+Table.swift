@@ -175,6 +175,7 @@ extension Setting {
         ("apiServer.nodePortRange", "service-node-port-range", .text),
         ("apiServer.encryptionConfigFile", "encryption-provider-config", .path),
         ("apiServer.aggregatorRouting", "enable-aggregator-routing", .flag),
+        ("apiServer.runtimeConfig", "runtime-config", .list),
         ("apiServer.requestTimeout", "request-timeout", .duration),
         ("apiServer.maxRequestsInflight", "max-requests-inflight", .number),
         ("apiServer.maxMutatingRequestsInflight", "max-mutating-requests-inflight", .number),

@@ -111,9 +111,16 @@ struct FormerSettings {
         case ("kube-apiserver", "advertise-address"): self.address = value
         case ("kube-apiserver", "encryption-provider-config"): self.encryptionPath = value
         case ("kube-scheduler", "config"): try self.set("--scheduler-config", to: value)
+        case ("kube-apiserver", "runtime-config"):
+            var (gates, kept) = (FeatureGates(), [String]())
+            for version in value.split(separator: ",").map(String.init) {
+                let isKnown = (try? gates.apply(runtimeConfig: version)) != nil
+                if isKnown { kept.append(version) } else { self.drop("\(name) \(version)", of: program) }
+            }
+            if !kept.isEmpty { try self.set(Setting.Component.apiServer.flag(name), to: kept.joined(separator: ",")) }
         case (_, "feature-gates"):
             for gate in value.split(separator: ",").map(String.init) {
-                guard (try? FeatureGates(parsing: gate)) != nil else {
+                guard (try? FeatureGates(parsing: gate))?.withoutEffect.isEmpty == true else {
                     self.drop("feature-gates \(gate)", of: program)
                     continue
                 }

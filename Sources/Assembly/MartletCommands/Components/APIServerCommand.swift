@@ -30,6 +30,7 @@ struct APIServerCommand: AsyncParsableCommand {
     @OptionGroup var requests: RequestFlags
     @OptionGroup var history: HistoryFlags
     @OptionGroup var features: FeatureGateFlags
+    @OptionGroup var versions: APIVersionFlags
     @Option(help: "EncryptionConfiguration file: the resources encrypted at rest and their providers.")
     var encryptionProviderConfig: String?
     @OptionGroup var logging: ComponentLoggingFlags
@@ -61,6 +62,8 @@ struct APIServerCommand: AsyncParsableCommand {
         try self.requests.apply(to: &configuration)
         try self.history.apply(to: &configuration)
         configuration.features = try self.features.gates()
+        configuration.features.logThoseWithoutEffect(to: logger)
+        try self.versions.apply(to: &configuration.features)
         let settings = configuration
         try await ComponentRun.supervised("apiserver", logger: logger, following: files) {
             try await self.withStore(files, logger: logger) { store in

@@ -11,7 +11,7 @@ package struct ResourceClaimCleaner: Controller {
 
     /// Claims by the UIDs of the pods that use or own them.
     private static let byPod = ObjectIndex("consumer") { message in
-        let claim = ResourceV1beta1.ResourceClaim(underlying: message)
+        let claim = ResourceV1.ResourceClaim(underlying: message)
         return Set(claim.status.reservedFor.map(\.uid) + claim.metadata.ownerReferences.map(\.uid)).sorted()
     }
 
@@ -20,7 +20,7 @@ package struct ResourceClaimCleaner: Controller {
 
     package var watches: [Watch<ObjectKey>] {
         [
-            .objects(ResourceV1beta1.ResourceClaim.self, indexes: [Self.byPod]),
+            .objects(ResourceV1.ResourceClaim.self, indexes: [Self.byPod]),
             Watch(CoreV1.Pod.resource) { change, world in
                 // After a relist, a pod and its successor of the same name come as one change.
                 let (old, new) = (change.old.map(CoreV1.Pod.init), change.new.map(CoreV1.Pod.init))
@@ -29,7 +29,7 @@ package struct ResourceClaimCleaner: Controller {
                 if let new, new.isDoneWithClaims { ended.append(new.metadata.uid) }
                 var keys: [ObjectKey] = []
                 for uid in ended {
-                    let claims = world.list(ResourceV1beta1.ResourceClaim.self, by: Self.byPod, uid)
+                    let claims = world.list(ResourceV1.ResourceClaim.self, by: Self.byPod, uid)
                     keys += claims.map { ObjectKey($0.metadata) }
                 }
                 return keys
@@ -38,7 +38,7 @@ package struct ResourceClaimCleaner: Controller {
     }
 
     package func reconcile(_ key: ObjectKey, _ world: borrowing World, now: Instant) -> Reconciliation {
-        guard let claim = world.get(ResourceV1beta1.ResourceClaim.self, key) else { return Reconciliation() }
+        guard let claim = world.get(ResourceV1.ResourceClaim.self, key) else { return Reconciliation() }
         var (updated, checks) = (claim, [Write]())
         for consumer in claim.status.reservedFor where consumer.apiGroup.isEmpty && consumer.resource == "pods" {
             let podKey = ObjectKey(namespace: key.namespace, name: consumer.name)
@@ -66,9 +66,10 @@ package struct ResourceClaimCleaner: Controller {
     }
 
     /// True if the claim was generated for a pod that has ended. If the pod is gone, the garbage collector deletes it.
-    private static func hasEndedOwner(_ claim: ResourceV1beta1.ResourceClaim, _ world: borrowing World) -> Bool {
+    private static func hasEndedOwner(_ claim: ResourceV1.ResourceClaim, _ world: borrowing World) -> Bool {
         guard let owner = claim.metadata.controllerReference, owner.kind == "Pod",
-            claim.metadata.annotations[ResourceClaimController.entryAnnotation] != nil,
+            claim.metadata.annotations[ResourceClaimController.entryAnnotation] != nil
+                || claim.metadata.annotations[ResourceClaims.extendedAnnotation] != nil,
             let pod = world.get(CoreV1.Pod.self, ObjectKey(namespace: claim.metadata.namespace, name: owner.name))
         else { return false }
         return pod.metadata.uid == owner.uid && pod.isDoneWithClaims

@@ -30,8 +30,8 @@ package struct ResourceClaimController: Controller {
                 guard let pod = change.new.map(CoreV1.Pod.init), !pod.spec.resourceClaims.isEmpty else { return [] }
                 return [ObjectKey(pod.metadata)]
             },
-            Watch(ResourceV1beta1.ResourceClaim.resource, indexes: [.owner], keys: Self.pods),
-            Watch(ResourceV1beta1.ResourceClaimTemplate.resource, keys: Self.pods),
+            Watch(ResourceV1.ResourceClaim.resource, indexes: [.owner], keys: Self.pods),
+            Watch(ResourceV1.ResourceClaimTemplate.resource, keys: Self.pods),
         ]
     }
 
@@ -47,7 +47,7 @@ package struct ResourceClaimController: Controller {
         guard let pod = world.get(CoreV1.Pod.self, key), !pod.metadata.isDeleting, !pod.isDoneWithClaims else {
             return Reconciliation()
         }
-        let owned = world.list(ResourceV1beta1.ResourceClaim.self, by: .owner, pod.metadata.uid)
+        let owned = world.list(ResourceV1.ResourceClaim.self, by: .owner, pod.metadata.uid)
             .filter { $0.metadata.namespace == key.namespace && ResourceClaims.ownerFault(of: $0, for: pod) == nil }
         var result = Reconciliation()
         var statuses: [JSONValue] = []
@@ -60,7 +60,7 @@ package struct ResourceClaimController: Controller {
                 statuses.append(["name": .string(entry.name), "resourceClaimName": .string(claim.metadata.name)])
             } else {
                 let found = world.get(
-                    ResourceV1beta1.ResourceClaimTemplate.self,
+                    ResourceV1.ResourceClaimTemplate.self,
                     ObjectKey(namespace: key.namespace, name: template)
                 )
                 Self.create(entry, of: pod, from: found, into: &result)
@@ -74,7 +74,7 @@ package struct ResourceClaimController: Controller {
     private static func create(
         _ entry: CoreV1.PodResourceClaim,
         of pod: CoreV1.Pod,
-        from template: ResourceV1beta1.ResourceClaimTemplate?,
+        from template: ResourceV1.ResourceClaimTemplate?,
         into result: inout Reconciliation
     ) {
         func note(_ text: String, suffix: EventNote.Suffix = .nothing) -> EventNote {
@@ -89,15 +89,16 @@ package struct ResourceClaimController: Controller {
         if let former = ResourceClaims.reference(entry, of: pod).name {
             // The claim that the status names may just not be in the cache yet.
             let key = ObjectKey(namespace: pod.metadata.namespace, name: former)
-            result.writes.append(Write(.requireGone(ResourceV1beta1.ResourceClaim.resource, key, uid: "")))
+            result.writes.append(Write(.requireGone(ResourceV1.ResourceClaim.resource, key, uid: "")))
         }
-        let claim = ResourceV1beta1.ResourceClaim {
+        let claim = ResourceV1.ResourceClaim {
             $0.metadata.namespace = pod.metadata.namespace
             $0.metadata.generateName = Self.prefix(pod: pod.metadata.name, entry: entry.name)
             $0.metadata.labels = template.spec.metadata.labels
             $0.metadata.annotations = template.spec.metadata.annotations
             $0.metadata.annotations[Self.entryAnnotation] = entry.name
             $0.metadata.ownerReferences = [MetaV1.OwnerReference(controller: pod)]
+            $0.metadata.ownerReferences[0].blockOwnerDeletion = nil
             $0.spec = template.spec.spec
         }
         result.writes.append(.create(claim, onFailure: note("create ResourceClaim: ", suffix: .error)))
@@ -125,7 +126,7 @@ package struct ResourceClaimController: Controller {
         var writes: [Write] = []
         for name in ResourceClaims.names(of: pod) {
             let key = ObjectKey(namespace: pod.metadata.namespace, name: name)
-            guard var claim = world.get(ResourceV1beta1.ResourceClaim.self, key), claim.status.allocation != nil,
+            guard var claim = world.get(ResourceV1.ResourceClaim.self, key), claim.status.allocation != nil,
                 !claim.isReserved(for: pod), !claim.metadata.isDeleting,
                 claim.status.reservedFor.count < ResourceClaims.consumersMax
             else { continue }

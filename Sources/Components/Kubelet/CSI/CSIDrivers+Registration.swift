@@ -16,7 +16,7 @@ extension CSIDrivers {
                 }
                 try await self.add(info.name, socket: socket)
             },
-            remove: { await self.remove($0) }
+            remove: { name, _ in await self.remove(name) }
         )
     }
 

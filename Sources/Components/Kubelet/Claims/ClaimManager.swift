@@ -9,7 +9,7 @@ internal import Wire
 ///
 /// State: `Mutex`. Work on one claim takes turns; a driver that hangs holds up only its own claims.
 final class ClaimManager: Sendable {
-    typealias Lookup = @Sendable (ObjectKey) async throws -> ResourceV1beta1.ResourceClaim
+    typealias Lookup = @Sendable (ObjectKey) async throws -> ResourceV1.ResourceClaim
 
     let drivers: DRADrivers
     private let directory: String
@@ -27,39 +27,47 @@ final class ClaimManager: Sendable {
         self.records = Mutex(try ClaimRecord.all(in: directory))
     }
 
-    /// Prepares all claims that a pod's containers use.
-    /// - Returns: their devices, by the names of the entries in `spec.resourceClaims`.
-    @discardableResult
-    func prepare(_ pod: CoreV1.Pod) async throws -> [String: [DRAPluginAPI.Device]] {
-        let used = Set((pod.spec.initContainers + pod.spec.containers).flatMap(\.resources.claims).map(\.name))
-        var devices: [String: [DRAPluginAPI.Device]] = [:]
-        for entry in pod.spec.resourceClaims {
-            let reference = ResourceClaims.reference(entry, of: pod)
-            guard reference != .pending else { throw OperationError(ResourceClaims.notCreated(for: pod)) }
-            guard let name = reference.name else { continue }
-            if let known = self.prepared(name, for: pod) {
-                devices[entry.name] = known
-                continue
-            }
-            let claim = try await self.claim(name, of: pod, isGenerated: reference == .generated(name))
-            guard used.contains(entry.name) else { continue }
-            devices[entry.name] = try await self.turns.with(claim.metadata.uid) {
+    /// Prepares all claims of a pod. One that no container uses may still matter, as that of a network interface does.
+    func prepare(_ pod: CoreV1.Pod) async throws {
+        let references = pod.spec.resourceClaims.map { ResourceClaims.reference($0, of: pod) }
+        guard !references.contains(.pending) else { throw OperationError(ResourceClaims.notCreated(for: pod)) }
+        for name in ResourceClaims.names(of: pod) where self.record(name, of: pod)?.isPrepared != true {
+            let claim = try await self.claim(name, of: pod, isGenerated: references.contains(.generated(name)))
+            try await self.turns.with(claim.metadata.uid) {
                 try await self.prepare(ClaimRecord(claim), for: pod.metadata.uid)
             }
         }
-        return devices
     }
 
     /// The CDI names of a container's devices, which are prepared if they are not yet.
     func cdiDevices(of container: CoreV1.Container, in pod: CoreV1.Pod) async throws -> [String] {
-        guard !container.resources.claims.isEmpty else { return [] }
-        let devices = try await self.prepare(pod)
-        return container.resources.claims.flatMap { use in
-            (devices[use.name] ?? []).filter {
-                use.request.isEmpty || $0.requestNames.isEmpty || $0.requestNames.contains(use.request)
-            }.flatMap(\.cdiDeviceIds)
+        let uses = ClaimUse.all(of: container, in: pod)
+        guard !uses.isEmpty else { return [] }
+        try await self.prepare(pod)
+        return uses.flatMap { self.devices(for: $0, in: pod) }.flatMap { $0.prepared.cdiDeviceIds }
+    }
+
+    /// The prepared devices that a container gets from a claim.
+    func devices(for use: ClaimUse, in pod: CoreV1.Pod) -> [ClaimRecord.Device] {
+        self.record(use.claim, of: pod)?.devices.filter { use.covers($0.prepared) } ?? []
+    }
+
+    /// The health of a container's prepared devices (KEP-4680).
+    func health(of container: CoreV1.Container, in pod: CoreV1.Pod) -> [CoreV1.ResourceStatus] {
+        ClaimUse.all(of: container, in: pod).compactMap { use in
+            var seen: Set<String> = []
+            let devices = self.devices(for: use, in: pod).compactMap { driver, device -> CoreV1.ResourceHealth? in
+                var health = self.drivers.health(of: device, driver: driver)
+                health.resourceID = device.cdiDeviceIds.first ?? "\(driver)/\(device.poolName)/\(device.deviceName)"
+                return seen.insert(health.resourceID).inserted ? health : nil
+            }
+            guard let name = use.statusName, !devices.isEmpty else { return nil }
+            return CoreV1.ResourceStatus { ($0.name, $0.resources) = (CoreV1.ResourceName(rawValue: name), devices) }
         }
     }
+
+    /// The UIDs of the pods that use claims.
+    var holders: Set<String> { Set(self.records.withLock { $0 }.values.flatMap(\.pods)) }
 
     /// Ends the use of claims by pods, and unprepares those that no other pod uses.
     /// - Throws: the first failure, after all claims have been tried.
@@ -77,17 +85,16 @@ final class ClaimManager: Sendable {
         if let failure { throw failure }
     }
 
-    private func prepared(_ name: String, for pod: CoreV1.Pod) -> [DRAPluginAPI.Device]? {
-        self.records.withLock { $0 }.values.first { $0.reference.name == name && $0.pods.contains(pod.metadata.uid) }?
-            .prepared
+    private func record(_ name: String, of pod: CoreV1.Pod) -> ClaimRecord? {
+        self.records.withLock { $0 }.values.first { $0.reference.name == name && $0.pods.contains(pod.metadata.uid) }
     }
 
     private func claim(
         _ name: String,
         of pod: CoreV1.Pod,
         isGenerated: Bool
-    ) async throws -> ResourceV1beta1.ResourceClaim {
-        let claim: ResourceV1beta1.ResourceClaim
+    ) async throws -> ResourceV1.ResourceClaim {
+        let claim: ResourceV1.ResourceClaim
         do {
             claim = try await self.lookup(ObjectKey(namespace: pod.metadata.namespace, name: name))
         } catch {
@@ -95,31 +102,29 @@ final class ClaimManager: Sendable {
         }
         if isGenerated, let fault = ResourceClaims.ownerFault(of: claim, for: pod) { throw OperationError(fault) }
         guard claim.isReserved(for: pod) else {
-            let (user, used) = ("\(pod.metadata.name)(\(pod.metadata.uid))", "\(name)(\(claim.metadata.uid))")
+            let (user, used) = ("\(pod.metadata.name) (\(pod.metadata.uid))", "\(name) (\(claim.metadata.uid))")
             throw OperationError("pod \(user) is not allowed to use ResourceClaim \(used)")
         }
         return claim
     }
 
-    private func prepare(_ wanted: ClaimRecord, for pod: String) async throws -> [DRAPluginAPI.Device] {
+    private func prepare(_ wanted: ClaimRecord, for pod: String) async throws {
         let uid = wanted.reference.uid
         let records = self.records.withLock { $0 }
         // The scheduler reallocates devices once their pod's status is final, which is before they are unprepared.
-        for other in records.values {
-            let isInTheWay =
-                other.reference.uid == uid
-                ? other.devices != wanted.devices : !other.devices.isDisjoint(with: wanted.devices)
-            guard isInTheWay else { continue }
+        if let other = records.values.first(where: { $0.isInTheWay(of: wanted) }) {
             let name = "\(other.reference.namespace)/\(other.reference.name)"
             throw OperationError("devices are still prepared for an earlier allocation, of ResourceClaim \(name)")
         }
         var record = records[uid] ?? wanted
         if record.pods.insert(pod).inserted { try await self.save(record) }
-        if let devices = record.prepared { return devices }
-        var devices: [DRAPluginAPI.Device] = []
-        for driver in record.drivers { devices += try await self.drivers.prepare(record.reference, by: driver) }
-        self.records.withLock { [devices] in $0[uid]?.prepared = devices }
-        return devices
+        guard !record.isPrepared else { return }
+        var devices: [ClaimRecord.Device] = []
+        for driver in record.drivers {
+            devices += try await self.drivers.prepare(record.reference, by: driver).map { (driver, $0) }
+        }
+        (record.devices, record.isPrepared) = (devices, true)
+        try await self.save(record)
     }
 
     private func release(_ uid: String, from pods: Set<String>) async throws {
@@ -127,7 +132,7 @@ final class ClaimManager: Sendable {
         record.pods.subtract(pods)
         if record.pods.isEmpty {
             // If only some drivers unprepare it, all are asked again for the next pod.
-            self.records.withLock { $0[uid]?.prepared = nil }
+            self.records.withLock { $0[uid]?.isPrepared = false }
             for driver in record.drivers { try await self.drivers.unprepare(record.reference, by: driver) }
         }
         try await self.save(record)
@@ -140,9 +145,9 @@ final class ClaimManager: Sendable {
 }
 
 extension ClaimManager {
-    /// The manager of a kubelet; nil without the feature gate.
+    /// The manager of a kubelet; nil without an API server.
     static func make(_ context: KubeletContext, client: KubernetesClient?) throws -> ClaimManager? {
-        guard context.configuration.features.has(.dynamicResourceAllocation), let client else { return nil }
+        guard let client else { return nil }
         return try ClaimManager(
             directory: "\(context.configuration.rootDirectory)/dra_claims",
             drivers: DRADrivers(clock: context.clock, logger: context.logger)

@@ -67,6 +67,17 @@ struct DeviceLedger {
         self.resources.mapValues { ($0.devices.count, $0.devices.values.count { $0.isHealthy }) }
     }
 
+    /// The health of a container's devices (KEP-4680). As in Kubernetes, one that no plugin reports counts as healthy.
+    func health(of holder: Holder) -> [CoreV1.ResourceStatus] {
+        (self.assignments[holder] ?? [:]).sorted { $0.key < $1.key }.map { name, assignment in
+            let devices = assignment.devices.sorted().map { id in
+                let isHealthy = self.resources[name]?.devices[id]?.isHealthy ?? true
+                return CoreV1.ResourceHealth { ($0.resourceID, $0.health) = (id, isHealthy ? .healthy : .unhealthy) }
+            }
+            return CoreV1.ResourceStatus { ($0.name, $0.resources) = (CoreV1.ResourceName(rawValue: name), devices) }
+        }
+    }
+
     // MARK: Giving out
 
     /// A container's requested count of each device plugin resource.

@@ -22,7 +22,7 @@ extension DeviceManager {
                 try self.add(info.name, socket: socket, try result.get())
             },
             // Nothing is needed here: the plugin's device stream ends when the plugin does.
-            remove: { _ in }
+            remove: { _, _ in }
         )
     }
 }

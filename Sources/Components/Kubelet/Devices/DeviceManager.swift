@@ -54,7 +54,8 @@ final class DeviceManager: Sendable {
     // MARK: Plugins
 
     /// Serves plugins until cancelled.
-    func run() async throws {
+    /// - Parameter healthChanged: called when the health of devices may have changed.
+    func run(healthChanged: @escaping @Sendable () -> Void = {}) async throws {
         let directory = self.directory
         let socket = "\(directory)/kubelet.sock"
         try await FileThreads.run {
@@ -72,7 +73,7 @@ final class DeviceManager: Sendable {
             group.addPart("registration server") { try await server.run() }
             group.addPart("device plugins") {
                 await withDiscardingTaskGroup { plugins in
-                    for await plugin in self.arrivals { plugins.addTask { await self.follow(plugin) } }
+                    for await plugin in self.arrivals { plugins.addTask { await self.follow(plugin, healthChanged) } }
                     plugins.cancelAll()
                 }
             }
@@ -111,7 +112,7 @@ final class DeviceManager: Sendable {
     }
 
     /// Follows a plugin's device stream until it ends.
-    private func follow(_ plugin: Plugin) async {
+    private func follow(_ plugin: Plugin, _ healthChanged: () -> Void) async {
         let name = plugin.resource
         let earlier = self.state.withLock { state in
             state.ledger.connect(name, plugin.options)
@@ -123,6 +124,7 @@ final class DeviceManager: Sendable {
             let reader = plugin.client.devices()
             while let list = try await reader.next() {
                 self.state.withLock { $0.ledger.report(list.devices, of: name) }
+                healthChanged()
                 self.logger.succeeded(to: "watch device plugin", name)
                 await self.save()
             }
@@ -135,12 +137,16 @@ final class DeviceManager: Sendable {
             state.ledger.disconnect(name)
             return true
         }
+        healthChanged()
         await plugin.client.shutdown()
         if isLast { self.logger.info("device plugin disconnected", metadata: ["resource": "\(name)"]) }
     }
 
     /// The capacity and allocatable device count of each resource.
     var amounts: [String: (capacity: Int, allocatable: Int)] { self.state.withLock { $0.ledger.amounts } }
+
+    /// The devices and their holders as they are now.
+    var ledger: DeviceLedger { self.state.withLock { $0.ledger } }
 
     // MARK: Giving out
 
@@ -210,6 +216,7 @@ final class DeviceManager: Sendable {
     /// it.
     func prepare(_ container: CoreV1.Container, of pod: CoreV1.Pod) async throws -> DeviceAccess {
         let holder = DeviceLedger.Holder(uid: pod.metadata.uid, container: container.name)
+        let container = pod.withoutClaimedResources(of: container)
         var access = DeviceAccess()
         for (name, _) in self.state.withLock({ $0.ledger.requests(of: container) }) {
             let (assignment, plugin) = self.state.withLock { state in

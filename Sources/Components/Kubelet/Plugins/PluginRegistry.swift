@@ -10,12 +10,12 @@ internal import Wire
 struct PluginRegistry: Sendable {
     /// The registration handler for one plugin type.
     struct Handler: Sendable {
-        /// `CSIPlugin` or `DevicePlugin`.
+        /// `CSIPlugin`, `DevicePlugin` or `DRAPlugin`.
         var type: String
         /// Registers a plugin.
         /// - Throws: an error whose text is reported to the plugin.
         var add: @Sendable (_ plugin: PluginRegistration.PluginInfo, _ socket: String) async throws -> Void
-        var remove: @Sendable (_ name: String) async -> Void
+        var remove: @Sendable (_ name: String, _ socket: String) async -> Void
     }
 
     let directory: String
@@ -36,7 +36,7 @@ struct PluginRegistry: Sendable {
     }
 
     private enum Answer {
-        case taken(type: String, name: String)
+        case taken(type: String, name: String, socket: String)
         /// No handler exists for the plugin's type.
         case unwanted
         /// Registration failed: a dependency, perhaps the API server, was unavailable.
@@ -84,8 +84,8 @@ struct PluginRegistry: Sendable {
     private func compare(_ found: [String: UInt64], _ known: inout [String: Known]) async {
         for (path, old) in known.sorted(by: { $0.key < $1.key }) where found[path] != old.inode {
             known[path] = nil
-            guard case .taken(let type, let name) = old.answer else { continue }
-            await self.handlers.first { $0.type == type }?.remove(name)
+            guard case .taken(let type, let name, let socket) = old.answer else { continue }
+            await self.handlers.first { $0.type == type }?.remove(name, socket)
         }
         for (path, old) in known {
             if case .failed(let retryAt) = old.answer, retryAt <= self.clock.steady() { known[path] = nil }
@@ -121,8 +121,9 @@ struct PluginRegistry: Sendable {
         var complaint: String?
         if let handler = self.handlers.first(where: { $0.type == info.type }) {
             do {
-                try await handler.add(info, info.endpoint.isEmpty ? path : info.endpoint)
-                answer = .taken(type: info.type, name: info.name)
+                let socket = info.endpoint.isEmpty ? path : info.endpoint
+                try await handler.add(info, socket)
+                answer = .taken(type: info.type, name: info.name, socket: socket)
             } catch {
                 answer = .failed(retryAt: self.clock.steady() + Self.retryInterval)
                 complaint = "\(error)"

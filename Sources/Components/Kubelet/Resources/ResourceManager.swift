@@ -16,6 +16,7 @@ struct ResourceManager: Sendable {
     /// Allocates what a pod's containers request.
     /// - Returns: the reason to reject the pod; nil if it is admitted.
     func admit(_ pod: CoreV1.Pod) async -> PodEnd? {
+        let pod = pod.withoutClaimedResources
         let containers = pod.spec.initContainers + pod.spec.containers
         let concerned = containers.filter { self.devices.concerns($0) || self.request(of: $0, in: pod) > 0 }
         guard !concerned.isEmpty else { return nil }

@@ -18,6 +18,9 @@ struct PodSnapshot: Sendable {
     var shown: CoreV1.Pod {
         var pod = self.pod
         pod.status = self.status
+        guard self.pod.usesClaims else { return pod }
+        pod.status.resourceClaimStatuses = self.pod.status.resourceClaimStatuses
+        pod.status.extendedResourceClaimStatus = self.pod.status.extendedResourceClaimStatus
         return pod
     }
 

@@ -86,6 +86,7 @@ struct StatusManager: Sendable {
         var merged = status
         merged.nominatedNodeName = current.nominatedNodeName
         merged.resourceClaimStatuses = current.resourceClaimStatuses
+        merged.extendedResourceClaimStatus = current.extendedResourceClaimStatus
         let others = current.conditions.filter { !PodConditions.isOwn($0.type) }
         // Both the kubelet and others may set DisruptionTarget. The condition that was set first is kept.
         let disruption = status.conditions.filter { condition in

@@ -17,14 +17,32 @@ package struct DeviceSelectorProgram: Sendable {
                     [
                         "driver": .string, "attributes": .map(.string, .map(.string, .dyn)),
                         "capacity": .map(.string, .map(.string, .opaque("kubernetes.Quantity"))),
+                        "allowMultipleAllocations": .bool,
                     ]
                 )
             )
         ],
-        libraries: [CELQuantity.library, CELFormat.library, CELSemver.library]
+        libraries: [CELQuantity.library, CELFormat.library, CELSemver.library, .bindings]
     )
 
+    /// The sizes that the validation of ResourceSlices allows.
+    private static let bounds: CELBounds = {
+        let (domain, name, value) = (CELBounds(sizeMax: 63), CELBounds(sizeMax: 32), CELBounds(sizeMax: 64))
+        let attributes = CELBounds(sizeMax: 32, element: value, key: name, otherFields: value)
+        let capacity = CELBounds(sizeMax: 32, element: CELBounds(sizeMax: 0), key: name)
+        let fields = [
+            "driver": domain, "attributes": CELBounds(sizeMax: 32, element: attributes, key: domain),
+            "capacity": CELBounds(sizeMax: 32, element: capacity, key: domain),
+        ]
+        return CELBounds(sizeMax: 0, fields: fields)
+    }()
+
     private let program: CELProgram
+
+    /// True if an evaluation could exceed the cost limit.
+    var isTooComplex: Bool {
+        self.program.estimatedCost(in: Self.environment, bounds: Self.bounds) > CELProgram.callCostLimit
+    }
 
     package init(_ expression: String) throws(Fault) {
         do throws(CELCompileError) {
@@ -38,10 +56,11 @@ package struct DeviceSelectorProgram: Sendable {
     }
 
     /// Evaluates the selector for a device, within the cost limit of one call.
-    package func matches(_ device: ResourceV1beta1.BasicDevice, driver: String) throws(Fault) -> Bool {
+    package func matches(_ device: ResourceV1.Device, driver: String) throws(Fault) -> Bool {
         let capacity = device.capacity.mapValues { CELValue.object(CELQuantity(quantity: $0.value.amount)) }
         let input = CELMap([
             ("driver", .string(driver)),
+            ("allowMultipleAllocations", .bool(device.allowMultipleAllocations ?? false)),
             ("attributes", Self.byDomain(device.attributes.compactMapValues(Self.value), driver: driver)),
             ("capacity", Self.byDomain(capacity, driver: driver)),
         ])
@@ -53,7 +72,7 @@ package struct DeviceSelectorProgram: Sendable {
         }
     }
 
-    private static func value(_ attribute: ResourceV1beta1.DeviceAttribute) -> CELValue? {
+    private static func value(_ attribute: ResourceV1.DeviceAttribute) -> CELValue? {
         if let number = attribute.int { return .int(number) }
         if let truth = attribute.bool { return .bool(truth) }
         if let text = attribute.string { return .string(text) }

@@ -8,16 +8,20 @@ package final class CELBounds: Sendable {
     package let key: CELBounds?
     /// The bounds of a record's fields, by their names in expressions.
     package let fields: [String: CELBounds]
+    /// The bounds of every field that `fields` does not name.
+    package let otherFields: CELBounds?
 
     package init(
         sizeMax: UInt64,
         element: CELBounds? = nil,
         key: CELBounds? = nil,
-        fields: [String: CELBounds] = [:]
+        fields: [String: CELBounds] = [:],
+        otherFields: CELBounds? = nil
     ) {
         self.sizeMax = sizeMax
         self.element = element
         self.key = key
         self.fields = fields
+        self.otherFields = otherFields
     }
 }

@@ -16,6 +16,8 @@ package struct FeatureGates: Hashable, Sendable, CustomStringConvertible {
     /// The values that were set, by the name of the gate or group.
     package let choices: [String: Bool]
     private let enabled: Set<Feature>
+    /// The optional API versions that are served, such as `resource.k8s.io/v1beta2`.
+    package var apiVersions: Set<String> = []
 
     /// The defaults, with some features switched on and others off.
     package init(_ enabled: Set<Feature> = [], without disabled: Set<Feature> = []) {
@@ -53,6 +55,10 @@ package struct FeatureGates: Hashable, Sendable, CustomStringConvertible {
 
     private init(choices: [String: Bool]) {
         self.choices = choices
+        // In 1.32 this choice served the beta version, which the cluster's drivers and older nodes still use.
+        if choices["DynamicResourceAllocation"] ?? choices["AllBeta"] == true {
+            self.apiVersions = ["resource.k8s.io/v1beta1"]
+        }
         self.enabled = Set(
             Feature.allCases.filter { feature in
                 guard let standard = FeatureDefault.all[feature.rawValue] else { return false }
@@ -71,7 +77,8 @@ package struct FeatureGates: Hashable, Sendable, CustomStringConvertible {
 
     /// The sorted names of the gates that were set against their defaults, but cannot be switched here.
     package var withoutEffect: [String] {
-        self.choices.filter { !Self.groups.values.contains($0.key) && self.has(named: $0.key) != $0.value }.keys.sorted()
+        self.choices.filter { !Self.groups.values.contains($0.key) && self.has(named: $0.key) != $0.value }.keys
+            .sorted()
     }
 
     /// The choices as a flag value, sorted by name.

@@ -9,15 +9,21 @@ package struct ResourceRegistry: Sendable {
     private let byResource: [GroupVersionResource: Int]
     private let byKind: [GroupVersionKind: Int]
 
-    /// The resources that Kubernetes 1.32 serves by default.
+    /// The resources that Kubernetes 1.36 serves by default.
     package static let builtIn = Self.builtIn(with: FeatureGates())
 
-    /// The resources that Kubernetes 1.32 serves with every feature gate on.
-    package static let withAllFeatures = Self.builtIn(with: FeatureGates(Set(Feature.allCases)))
+    /// The resources that Kubernetes 1.36 serves with every feature gate and optional version on.
+    package static let withAllFeatures = Self(
+        resources: ResourceTable.builtIn.resources,
+        groups: ResourceTable.builtIn.groups
+    )
 
-    /// The resources that Kubernetes 1.32 serves with these feature gates.
+    /// The resources that Kubernetes 1.36 serves with these feature gates.
     package static func builtIn(with gates: FeatureGates) -> ResourceRegistry {
-        let resources = ResourceTable.builtIn.resources.filter { $0.feature.map(gates.has) ?? true }.map { resource in
+        let asked = ResourceTable.builtIn.resources.filter {
+            !$0.isOptional || gates.apiVersions.contains($0.apiVersion)
+        }
+        let resources = asked.filter { $0.feature.map(gates.has) ?? true }.map { resource in
             var resource = resource
             resource.subresources.removeAll { part in part.feature.map { !gates.has($0) } ?? false }
             return resource

@@ -125,6 +125,13 @@ extension ResourceTable {
             return self
         }
 
+        /// Serves the resource only if `--runtime-config` asks for its version.
+        @discardableResult @inline(never)
+        func optional(_ isOptional: Bool) -> Entry {
+            self.definition.isOptional = isOptional
+            return self
+        }
+
         /// An update of an absent object creates it.
         @discardableResult @inline(never)
         func createsOnUpdate() -> Entry {

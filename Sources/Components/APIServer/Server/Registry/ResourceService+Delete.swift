@@ -8,6 +8,7 @@ extension ResourceService {
     private static let kindsReturned: Set<String> = [
         "Pod", "PodTemplate", "PersistentVolume", "PersistentVolumeClaim", "ResourceQuota", "Service",
         "ServiceAccount", "StorageClass", "VolumeAttachment", "CSINode", "CSIDriver",
+        "DeviceClass", "DeviceTaintRule", "ResourceClaim", "ResourceClaimTemplate", "ResourceSlice",
     ]
 
     /// DELETE of one object.

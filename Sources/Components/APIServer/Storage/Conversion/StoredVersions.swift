@@ -1,3 +1,4 @@
+internal import APIRules
 internal import KubernetesAPI
 internal import Wire
 
@@ -23,10 +24,19 @@ enum StoredVersions {
         FlowControlV1.PriorityLevelConfiguration.schema: [
             "v1beta1": Self.unchanged, "v1beta2": Self.unchanged, "v1beta3": Self.priorityLevel,
         ],
-        ResourceV1beta1.ResourceClaim.schema: ["v1alpha3": Self.unchanged],
-        ResourceV1beta1.ResourceClaimTemplate.schema: ["v1alpha3": Self.unchanged],
-        ResourceV1beta1.ResourceSlice.schema: ["v1alpha3": Self.resourceSlice],
+        ResourceV1.ResourceClaim.schema: ["v1alpha3": Self.beta, "v1beta1": Self.beta, "v1beta2": Self.unchanged],
+        ResourceV1.ResourceClaimTemplate.schema: [
+            "v1alpha3": Self.beta, "v1beta1": Self.beta, "v1beta2": Self.unchanged,
+        ],
+        ResourceV1.ResourceSlice.schema: [
+            "v1alpha3": Self.resourceSlice, "v1beta1": Self.beta, "v1beta2": Self.unchanged,
+        ],
     ]
+
+    /// The kind in `resource.k8s.io/v1beta1`, the newest version that Kubernetes 1.32 reads.
+    static func betaKind(_ kind: String) -> GroupVersionKind {
+        GroupVersionKind(group: "resource.k8s.io", version: "v1beta1", kind: kind)
+    }
 
     /// True if stored bytes of the kind may have another layout than `schema`, and so must not be passed on undecoded.
     static func differ(for schema: MessageSchema) -> Bool { Self.conversions[schema] != nil }
@@ -55,9 +65,14 @@ enum StoredVersions {
         return level
     }
 
+    private static func beta(_ schema: MessageSchema, _ raw: [UInt8]) throws -> Message {
+        let stored = ResourceRegistry.schema(of: Self.betaKind(schema.shortName)) ?? schema
+        return DeviceConversion.convert(try Message(stored, protobuf: raw), to: schema)
+    }
+
     /// In `v1alpha3`, a value of `spec.devices[].basic.capacity` is a quantity, and not yet a message with one.
     private static func resourceSlice(_ schema: MessageSchema, _ raw: [UInt8]) throws -> Message {
-        try Message(schema, protobuf: Self.nesting(raw, at: [2, 6, 2, 2, 2]))
+        try Self.beta(schema, Self.nesting(raw, at: [2, 6, 2, 2, 2]))
     }
 
     /// Moves each message at the end of a path of field numbers into the first field of a new message. Malformed bytes

@@ -1,7 +1,8 @@
+internal import APIRules
 internal import KubernetesAPI
 internal import Wire
 
-/// Turns an object from one version of its kind into another, for the few kinds that are served in two.
+/// Turns an object from one version of its kind into another, for the few kinds that are served in several.
 enum VersionConversion {
     /// Names of fields that differ between `v1` and `events.k8s.io/v1` events.
     private static let eventNames: [(core: String, events: String)] = [
@@ -22,6 +23,8 @@ enum VersionConversion {
             return AutoscalerConversion.toV1(AutoscalingV2.HorizontalPodAutoscaler(underlying: object)).underlying
         case AutoscalingV2.HorizontalPodAutoscaler.schema.name:
             return AutoscalerConversion.toV2(AutoscalingV1.HorizontalPodAutoscaler(underlying: object)).underlying
+        case _ where schema.group == "resource.k8s.io" && schema.shortName == object.schema.shortName:
+            return DeviceConversion.convert(object, to: schema)
         default:
             return object
         }

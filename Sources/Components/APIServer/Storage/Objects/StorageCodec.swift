@@ -12,11 +12,14 @@ final class StorageCodec: Sendable {
     /// The resource in the version that is stored; of custom resources in the version that was asked for.
     let definition: ResourceDefinition
     let keys: ResourceKeys
+    private let former: MessageSchema?
 
     /// Nil when nothing of the resource is stored.
-    init?(_ definition: ResourceDefinition) {
+    /// - Parameter former: an earlier version of the kind to write instead, which `StoredVersions` can read.
+    init?(_ definition: ResourceDefinition, writing former: MessageSchema? = nil) {
         guard let prefix = definition.storagePrefix else { return nil }
         self.definition = definition
+        self.former = former
         self.keys = ResourceKeys(prefix: prefix, isNamespaced: definition.isNamespaced)
     }
 
@@ -44,6 +47,7 @@ final class StorageCodec: Sendable {
     func encode(_ object: Message) throws(StatusError) -> [UInt8] {
         var object = object
         object.objectMeta.resourceVersion = ""
+        if let former = self.former { object = VersionConversion.convert(object, to: former) }
         // With a conversion webhook, the conversion happens on the way to the store instead.
         if var custom = object.unstructured, self.definition.custom?.converter == nil {
             custom.apiVersion = self.definition.storageVersion

@@ -3,113 +3,149 @@ internal import Wire
 
 /// Validation of ResourceSlices.
 enum ResourceSliceRules {
+    /// The limit of a slice's devices, which is halved where any has taints or consumes counters.
     private static let devicesMax = 128
-    /// The limit of a device's attributes and capacities together.
-    private static let propertiesMax = 32
-    private static let identifierBytesMax = 32
     private static let valueBytesMax = 64
-    private static let poolBytesMax = 253
 
     static func register(_ table: inout ValidationRules.Registration) {
-        table.always(ResourceV1beta1.ResourceSlice.self) { slice in
-            let (spec, devices) = (slice.spec, FieldPath("spec.devices"))
-            var errors = StorageDriverRules.nameErrors(spec.driver, "spec.driver")
-            errors += Self.errors(ofPool: spec.pool.name, "spec.pool.name")
-            if spec.pool.resourceSliceCount <= 0 {
-                let count = spec.pool.resourceSliceCount
-                errors.append(.invalid("spec.pool.resourceSliceCount", .integer(count), "must be greater than zero"))
-            }
-            if spec.pool.generation < 0 {
-                let detail = "must be greater than or equal to zero"
-                errors.append(.invalid("spec.pool.generation", .integer(spec.pool.generation), detail))
-            }
-            errors += Self.nodeErrors(spec)
-            errors += ResourceClaimRules.each(spec.devices, max: Self.devicesMax, at: devices, Self.deviceErrors)
-            return errors + Check.unique(spec.devices.enumerated().map { ($1.name, devices.index($0).child("name")) })
-        }
+        table.always(ResourceV1.ResourceSlice.self) { Self.errors($0.spec) }
     }
 
-    static func errors(ofPool name: String, _ path: FieldPath) -> [FieldError] {
-        guard !name.isEmpty else { return [.required(path)] }
-        guard name.utf8.count <= Self.poolBytesMax else { return [.tooLong(path, max: Self.poolBytesMax)] }
-        return name.split(separator: "/", omittingEmptySubsequences: false).flatMap {
-            Check.name(String($0), at: path, rule: NameRules.dnsSubdomain)
+    private static func errors(_ spec: ResourceV1.ResourceSliceSpec) -> [FieldError] {
+        var errors = DeviceCheck.driver(spec.driver, "spec.driver") + DeviceCheck.pool(spec.pool.name, "spec.pool.name")
+        if spec.pool.resourceSliceCount <= 0 {
+            let count = spec.pool.resourceSliceCount
+            errors.append(.invalid("spec.pool.resourceSliceCount", .integer(count), "must be greater than zero"))
         }
+        if spec.pool.generation < 0 {
+            let detail = "must be greater than or equal to zero"
+            errors.append(.invalid("spec.pool.generation", .integer(spec.pool.generation), detail))
+        }
+        errors += NodeChoice.errors(spec)
+        if !spec.sharedCounters.isEmpty, !spec.devices.isEmpty {
+            errors.append(.invalid("spec", "", "only one of `sharedCounters` or `devices` is allowed"))
+        }
+        let isPlain = spec.devices.allSatisfy { $0.taints.isEmpty && $0.consumesCounters.isEmpty }
+        let limit = isPlain ? Self.devicesMax : Self.devicesMax / 2
+        errors += DeviceCheck.each(spec.devices, max: limit, key: \.name, at: "spec.devices") {
+            Self.deviceErrors($0, in: spec, $1)
+        }
+        errors += DeviceCheck.each(spec.sharedCounters, max: 8, key: \.name, at: "spec.sharedCounters") { set, place in
+            Check.name(required: set.name, place.child("name"), NameRules.dnsLabel)
+                + Self.counterErrors(set.counters, place)
+        }
+        return errors
     }
 
-    /// The name of an attribute or a capacity: a C identifier, with or without a domain before it.
-    static func errors(ofQualifiedName name: String, _ path: FieldPath) -> [FieldError] {
-        guard !name.isEmpty else { return [.required(path, "name required")] }
-        let parts = name.split(separator: "/", maxSplits: 1, omittingEmptySubsequences: false).map(String.init)
-        var errors = parts.count == 2 ? StorageDriverRules.nameErrors(parts[0], path) : []
-        let identifier = parts.last ?? ""
-        if identifier.utf8.count > Self.identifierBytesMax {
-            errors.append(.tooLong(path, max: Self.identifierBytesMax))
-        }
-        let isWord = identifier.allSatisfy { $0.isASCII && ($0.isLetter || $0.isNumber || $0 == "_") }
-        guard !isWord || identifier.first?.isNumber != false else { return errors }
-        let detail =
-            "a valid C identifier must start with alphabetic character or '_', followed by a string of alphanumeric "
-            + "characters or '_' (e.g. 'my_name',  or 'MY_NAME',  or 'MyName', regex used for validation is "
-            + "'[A-Za-z_][A-Za-z0-9_]*')"
-        return errors + [.typeInvalid(path, .string(identifier), detail)]
+    private static func counterErrors(_ counters: [String: ResourceV1.Counter], _ path: FieldPath) -> [FieldError] {
+        let place = path.child("counters")
+        guard !counters.isEmpty else { return [.required(place)] }
+        return DeviceCheck.each(counters.keys.sorted(), at: place) { name, _ in DeviceCheck.label(name, place) }
     }
 
-    private static func nodeErrors(_ spec: ResourceV1beta1.ResourceSliceSpec) -> [FieldError] {
-        var errors = Check.name(unlessEmpty: spec.nodeName, "spec.nodeName", NameRules.dnsSubdomain)
-        if let selector = spec.nodeSelector {
-            errors += NodeSelectorRules.errors(selector, "spec.nodeSelector")
-            if selector.nodeSelectorTerms.count != 1 {
-                let value = BadValue(Value.message(selector.underlying))
-                let detail = "must have exactly one node selector term"
-                errors.append(.invalid("spec.nodeSelector.nodeSelectorTerms", value, detail))
-            }
+    private static func deviceErrors(
+        _ device: ResourceV1.Device,
+        in spec: ResourceV1.ResourceSliceSpec,
+        _ path: FieldPath
+    ) -> [FieldError] {
+        var errors = DeviceCheck.label(device.name, path.child("name"))
+        let totals = [
+            ("attributes and capacities", device.attributes.count + device.capacity.count, DeviceCheck.entriesMax),
+            ("attribute values", device.attributes.count, 48),
+        ]
+        for (things, count, limit) in totals where count > limit {
+            errors.append(.invalid(path, .integer(count), "the total number of \(things) must not exceed \(limit)"))
         }
-        let detail = "exactly one of `nodeName`, `nodeSelector`, or `allNodes` is required"
-        switch [!spec.nodeName.isEmpty, spec.nodeSelector != nil, spec.allNodes].count(where: { $0 }) {
-        case 0: return errors + [.required("spec", detail)]
-        case 1: return errors
-        default: return errors + [.invalid("spec", .null, detail)]
+        for (name, attribute) in device.attributes.sorted(by: { $0.key < $1.key }) {
+            let place = path.child("attributes")
+            errors += DeviceCheck.qualifiedName(name, place) + Self.attributeErrors(attribute, place.key(name))
         }
+        for (name, capacity) in device.capacity.sorted(by: { $0.key < $1.key }) {
+            let (place, isShared) = (path.child("capacity"), device.allowMultipleAllocations == true)
+            errors += DeviceCheck.qualifiedName(name, place)
+            errors += CapacityPolicyRules.errors(capacity, isShared: isShared, place.key(name))
+        }
+        errors += DeviceCheck.each(device.taints, max: 16, at: path.child("taints"), DeviceTaintRules.taintErrors)
+        let consumed = path.child("consumesCounters")
+        errors += DeviceCheck.each(device.consumesCounters, max: 2, key: \.counterSet, at: consumed) { use, place in
+            Check.name(required: use.counterSet, place.child("counterSet"), NameRules.dnsLabel)
+                + Self.counterErrors(use.counters, place)
+        }
+        errors += NodeChoice.errors(device, isPerDevice: spec.perDeviceNodeSelection == true, path)
+        let (awaited, failures) = (device.bindingConditions, device.bindingFailureConditions)
+        return errors + DeviceCheck.binding(awaited: awaited, failures: failures, at: path)
     }
 
-    private static func deviceErrors(_ device: ResourceV1beta1.Device, _ path: FieldPath) -> [FieldError] {
-        var errors = Check.name(device.name, at: path.child("name"), rule: NameRules.dnsLabel)
-        let place = path.child("basic")
-        guard let basic = device.basic else { return errors + [.required(place)] }
-        for (name, attribute) in basic.attributes.sorted(by: { $0.key < $1.key }) {
-            let entry = place.child("attributes").key(name)
-            errors += Self.errors(ofQualifiedName: name, entry) + Self.attributeErrors(attribute, entry)
-        }
-        for name in basic.capacity.keys.sorted() {
-            errors += Self.errors(ofQualifiedName: name, place.child("capacity").key(name))
-        }
-        let count = basic.attributes.count + basic.capacity.count
-        guard count > Self.propertiesMax else { return errors }
-        let detail = "the total number of attributes and capacities must not exceed \(Self.propertiesMax)"
-        return errors + [.invalid(place, .integer(Int64(count)), detail)]
-    }
-
-    private static func attributeErrors(_ attribute: ResourceV1beta1.DeviceAttribute, _ path: FieldPath) -> [FieldError]
-    {
-        var errors: [FieldError] = []
+    private static func attributeErrors(_ attribute: ResourceV1.DeviceAttribute, _ path: FieldPath) -> [FieldError] {
+        var errors = Check.bytes(attribute.string ?? "", max: Self.valueBytesMax, path.child("string"))
         if let version = attribute.version, CELSemver(version) == nil {
             let detail = "must be a string compatible with semver.org spec 2.0.0"
             errors.append(.invalid(path.child("version"), version, detail))
         }
-        for (field, text) in [("string", attribute.string), ("version", attribute.version)]
-        where (text?.utf8.count ?? 0) > Self.valueBytesMax {
-            errors.append(.tooLong(path.child(field), max: Self.valueBytesMax))
+        errors += Check.bytes(attribute.version ?? "", max: Self.valueBytesMax, path.child("version"))
+        let given = [attribute.int != nil, attribute.bool != nil, attribute.string != nil, attribute.version != nil]
+        let count = given.count { $0 }
+        guard count != 1 else { return errors }
+        let value: BadValue = count == 0 ? .string("") : .structure(attribute)
+        return errors + [.invalid(path, value, "exactly one value must be specified")]
+    }
+}
+
+extension ResourceSliceRules {
+    /// The fields by which a slice or a device says which nodes reach it. Exactly one must be set.
+    private struct NodeChoice {
+        private let path: FieldPath
+        private var given: [String] = []
+        private var errors: [FieldError] = []
+
+        static func errors(_ spec: ResourceV1.ResourceSliceSpec) -> [FieldError] {
+            let emptyName = "must be either unset or set to a non-empty string"
+            var choice = NodeChoice(spec.nodeName, spec.nodeSelector, at: "spec", emptyName: emptyName)
+            if let terms = spec.nodeSelector?.nodeSelectorTerms, terms.count != 1 {
+                let detail = "must have exactly one node selector term"
+                choice.errors.append(.invalid("spec.nodeSelector.nodeSelectorTerms", .structures(terms), detail))
+            }
+            choice.add("allNodes", spec.allNodes)
+            choice.add("perDeviceNodeSelection", spec.perDeviceNodeSelection)
+            let rule = "exactly one of `nodeName`, `nodeSelector`, `allNodes`, `perDeviceNodeSelection` is required"
+            return choice.result(none: rule, several: "\(rule), but multiple fields are set")
         }
-        let given = [
-            attribute.int != nil, attribute.bool != nil, attribute.string != nil,
-            attribute.version != nil,
-        ]
-        let detail = "exactly one value must be specified"
-        switch given.count(where: { $0 }) {
-        case 0: return errors + [.required(path, detail)]
-        case 1: return errors
-        default: return errors + [.invalid(path, BadValue(Value.message(attribute.underlying)), detail)]
+
+        static func errors(_ device: ResourceV1.Device, isPerDevice: Bool, _ path: FieldPath) -> [FieldError] {
+            let premise = "`perDeviceNodeSelection` is set to true in the ResourceSlice spec"
+            guard isPerDevice else {
+                if device.nodeName == nil, device.nodeSelector == nil, device.allNodes == nil { return [] }
+                return [
+                    .invalid(path, .null, "`nodeName`, `nodeSelector` and `allNodes` can only be set if \(premise)")
+                ]
+            }
+            var choice = NodeChoice(device.nodeName, device.nodeSelector, at: path, emptyName: "must not be empty")
+            choice.add("allNodes", device.allNodes)
+            let rule = "exactly one of `nodeName`, `nodeSelector`, or `allNodes` is required when \(premise)"
+            return choice.result(none: rule, several: rule)
+        }
+
+        private init(_ name: String?, _ selector: CoreV1.NodeSelector?, at path: FieldPath, emptyName: String) {
+            self.path = path
+            if name?.isEmpty == false { self.given.append("nodeName") }
+            self.errors = Check.name(ifSet: name, path.child("nodeName")) {
+                $0.isEmpty ? [emptyName] : NameRules.dnsSubdomain($0)
+            }
+            guard let selector else { return }
+            self.given.append("nodeSelector")
+            self.errors += NodeSelectorRules.errors(selector, path.child("nodeSelector"))
+        }
+
+        private mutating func add(_ field: String, _ flag: Bool?) {
+            if flag == true { self.given.append(field) }
+            guard flag == false else { return }
+            self.errors.append(.invalid(self.path.child(field), .bool(false), "must be either unset or set to true"))
+        }
+
+        private func result(none: String, several: String) -> [FieldError] {
+            if self.given.isEmpty { return self.errors + [.required(self.path, none)] }
+            guard self.given.count > 1 else { return self.errors }
+            return self.errors + [.invalid(self.path, .string("{`\(self.given.joined(separator: "`, `"))`}"), several)]
         }
     }
 }

@@ -1,0 +1,42 @@
+internal import KubernetesAPI
+internal import Wire
+
+/// Validation of device taints, their tolerations, and the kind DeviceTaintRule (KEP-5055).
+enum DeviceTaintRules {
+    private static let effects = ["NoExecute", "NoSchedule", "None"]
+
+    static func register(_ table: inout ValidationRules.Registration) {
+        table.always(ResourceV1beta2.DeviceTaintRule.self) { rule in
+            let (selector, path) = (rule.spec.deviceSelector, FieldPath("spec.deviceSelector"))
+            return DeviceCheck.identity(
+                driver: selector?.driver,
+                pool: selector?.pool,
+                device: selector?.device,
+                at: path
+            )
+                + Self.taintErrors(rule.deviceTaint, "spec.taint")
+        }
+        table.onStatus(ResourceV1beta2.DeviceTaintRule.self) { rule, _ in
+            Check.conditions(rule.status.conditions, "status.conditions")
+                + Check.count(rule.status.conditions, max: DeviceCheck.conditionsMax, "status.conditions")
+        }
+    }
+
+    static func taintErrors(_ taint: ResourceV1.DeviceTaint, _ path: FieldPath) -> [FieldError] {
+        Check.name(taint.key, at: path.child("key"), rule: NameRules.qualifiedName)
+            + Check.name(taint.value, at: path.child("value"), rule: NameRules.labelValue)
+            + Check.oneOf(taint.effect.rawValue, supported: Self.effects, at: path.child("effect"))
+    }
+
+    static func tolerationErrors(_ toleration: ResourceV1.DeviceToleration, _ path: FieldPath) -> [FieldError] {
+        var errors = Check.name(unlessEmpty: toleration.key, path.child("key"), NameRules.qualifiedName)
+        switch toleration.operator {
+        case .exists where !toleration.value.isEmpty:
+            errors.append(.invalid(path.child("value"), toleration.value, "must be empty for operator `Exists`"))
+        case .equal: errors += Check.name(toleration.value, at: path.child("value"), rule: NameRules.labelValue)
+        default: errors += Check.oneOf(toleration.operator, supported: [.equal, .exists], at: path.child("operator"))
+        }
+        guard !toleration.effect.isEmpty else { return errors }
+        return errors + Check.oneOf(toleration.effect.rawValue, supported: Self.effects, at: path.child("effect"))
+    }
+}

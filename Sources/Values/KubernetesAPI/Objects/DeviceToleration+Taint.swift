@@ -1,0 +1,29 @@
+internal import Wire
+
+extension ResourceV1.DeviceToleration {
+    /// True if the toleration matches the taint, for however long (KEP-5055).
+    package func tolerates(_ taint: ResourceV1.DeviceTaint) -> Bool {
+        guard self.effect.isEmpty || self.effect == taint.effect, self.key.isEmpty || self.key == taint.key else {
+            return false
+        }
+        if self.operator == .exists { return true }
+        return (self.operator.isEmpty || self.operator == .equal) && self.value == taint.value
+    }
+}
+
+extension ResourceV1beta2.DeviceTaintRule {
+    /// The rule's taint, as ResourceSlices have theirs.
+    package var deviceTaint: ResourceV1.DeviceTaint {
+        let taint = self.spec.taint
+        return ResourceV1.DeviceTaint {
+            ($0.key, $0.value, $0.effect, $0.timeAdded) = (taint.key, taint.value, taint.effect, taint.timeAdded)
+        }
+    }
+
+    /// The taint that the rule puts on a device; nil if it does not select it. Without a selector it selects none.
+    package func taint(driver: String, pool: String, device: String) -> ResourceV1.DeviceTaint? {
+        guard let selector = self.spec.deviceSelector else { return nil }
+        let wanted = (selector.driver ?? driver, selector.pool ?? pool, selector.device ?? device)
+        return wanted == (driver, pool, device) ? self.deviceTaint : nil
+    }
+}
