@@ -11,6 +11,8 @@ struct ServiceProxyTests {
         #expect(output["restart"] == "7001\n0", "\(output)")
         #expect(output["health"] == "true\n1\n503\n200", "\(output)")
         #expect(output["deleted"] == "7002\n0", "\(output)")
+        let added = "10.32.0.7   services/default/echo\n7002\nservicecidr.networking.k8s.io/kubernetes"
+        #expect(output["added range"] == added, "\(output)")
         #expect(output["reset"] == "", "\(output)")
     }
 

@@ -105,11 +105,12 @@ struct EndpointsTests {
     @Test(arguments: [
         ("PreferClose", "aaab", 1, "aaab"), ("Auto", "aaab", 1, "aabb"), ("Auto", "aabb", 3, "aaab"),
         ("Auto", "aab", 1, ""), ("Auto", "a", 1, ""), ("Disabled", "aabb", 1, ""),
+        ("PreferSameZone", "aab", 1, "aab"), ("PreferSameNode", "aab", 1, "aab"),
     ])
     func hintsFollowZonesAndTheirProcessors(mode: String, pods: String, coresOfA: Int, expected: String) {
         var simulation = self.simulation()
         var service = self.service
-        if mode == "PreferClose" { service.spec.trafficDistribution = mode }
+        if mode.hasPrefix("Prefer") { service.spec.trafficDistribution = mode }
         service.metadata.annotations["service.kubernetes.io/topology-mode"] = mode
         simulation.create(service)
         for (number, node) in pods.enumerated() {
@@ -131,6 +132,8 @@ struct EndpointsTests {
         let endpoints = simulation.world.list(DiscoveryV1.EndpointSlice.self).flatMap(\.endpoints)
         #expect(endpoints.count == pods.count)
         #expect(endpoints.flatMap { $0.hints?.forZones ?? [] }.map(\.name).sorted().joined() == expected)
+        let nodes = endpoints.flatMap { $0.hints?.forNodes ?? [] }.map(\.name).sorted().joined()
+        #expect(nodes == (mode == "PreferSameNode" ? pods : ""))
         let moved = endpoints.count { $0.hints != nil && $0.hints?.forZones.first?.name != $0.zone }
         #expect(moved == zip(pods, expected).count { $0 != $1 })
     }
@@ -145,6 +148,8 @@ struct EndpointsTests {
         simulation.settle()
         let subset = try #require(simulation.world.get(CoreV1.Endpoints.self, self.key)?.subsets.first)
         #expect(subset.addresses.isEmpty && subset.notReadyAddresses.count == 1)
+        let labels = simulation.world.get(CoreV1.Endpoints.self, self.key)?.metadata.labels
+        #expect(labels?["endpoints.kubernetes.io/managed-by"] == "endpoint-controller")
         var endpoint = try #require(simulation.world.list(DiscoveryV1.EndpointSlice.self).first?.endpoints.first)
         #expect(endpoint.conditions.ready == false && endpoint.conditions.serving == false)
         simulation.change(CoreV1.Service.self, self.key) { $0.spec.publishNotReadyAddresses = true }

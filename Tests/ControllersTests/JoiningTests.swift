@@ -59,6 +59,7 @@ struct JoiningTests {
         Request(dnsName: "other"), Request(node: "other.example.org"),
         // Those of Services, pods and loopback.
         Request(node: "hook.default.svc"), Request(node: "hook.default"), Request(node: "10-244-0-2.default.pod"),
+        Request(address: "10.32.0.7"),
         Request(address: "10.96.0.7"), Request(node: "10.96.0.7"), Request(address: "192.0.2.200"),
         Request(address: "127.0.0.2"), Request(node: "localhost"), Request(node: "a.localhost"),
     ])
@@ -74,6 +75,7 @@ struct JoiningTests {
         var servers = CoreV1.Endpoints { ($0.metadata.namespace, $0.metadata.name) = ("default", "kubernetes") }
         servers.subsets = [CoreV1.EndpointSubset { $0.addresses = [CoreV1.EndpointAddress { $0.ip = "192.0.2.9" }] }]
         world.insert(servers)
+        world.insert(NetworkingV1.ServiceCIDR { ($0.metadata.name, $0.spec.cidrs) = ("more", ["10.32.0.0/24"]) })
         var profile = CertificateProfile(
             commonName: "system:node:\(asked.node)",
             organizations: ["system:nodes"],

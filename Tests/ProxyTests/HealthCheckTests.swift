@@ -50,18 +50,22 @@ struct HealthCheckTests {
         #expect(codes(after: 1000) == [503, 200])
         #expect(
             status.answer("/healthz", now: start + .seconds(62), steady: start).text == """
-                {"lastUpdated": "2023-11-14 22:14:21 +0000 UTC","currentTime": "2023-11-14 22:14:22 +0000 UTC", \
-                "nodeEligible": false}
+                {"lastUpdated":"2023-11-14T22:14:21Z","currentTime":"2023-11-14T22:14:22Z","nodeEligible":false,\
+                "healthy":true,"status":{"IPv4":{"lastUpdated":"2023-11-14T22:14:21Z","healthy":true}}}
                 """
         )
         status.didProgram(changesAt: [start], now: start + .seconds(61))
         var page = MetricsWriter()
         status.writeMetrics(to: &page)
         let metrics = page.text.split(separator: "\n")
-        #expect(metrics.contains("kubeproxy_network_programming_duration_seconds_bucket{le=\"60\"} 0"))
-        #expect(metrics.contains("kubeproxy_network_programming_duration_seconds_bucket{le=\"65\"} 1"))
+        #expect(
+            metrics.contains("kubeproxy_network_programming_duration_seconds_bucket{ip_family=\"IPv4\",le=\"60\"} 0")
+        )
+        #expect(
+            metrics.contains("kubeproxy_network_programming_duration_seconds_bucket{ip_family=\"IPv4\",le=\"65\"} 1")
+        )
         #expect(metrics.contains("kubeproxy_proxy_healthz_total{code=\"503\"} 3"))
-        #expect(metrics.contains("kubeproxy_sync_full_proxy_rules_duration_seconds_count 1"))
+        #expect(metrics.contains("kubeproxy_sync_full_proxy_rules_duration_seconds_count{ip_family=\"IPv4\"} 1"))
     }
 
     /// Asks until the output is `expected` for as long as the test may take.

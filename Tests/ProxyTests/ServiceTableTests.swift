@@ -203,6 +203,20 @@ struct ServiceTableTests {
         #expect(port.internalEndpoints.count == 3)
     }
 
+    /// The first two endpoints are in the proxy's zone, and each letter is the node in the hints of one.
+    @Test(arguments: [("nmo", [1]), ("mon", [3]), ("mop", [1, 2]), ("nm", [1, 2])] as [(String, [UInt8])])
+    func hintsForTheNodeComeBeforeThoseForItsZone(nodes: String, expected: [UInt8]) {
+        var slice = self.slice((1...3).map { ("10.244.0.\($0)", true) })
+        for (index, zone) in ["a", "a", "b"].enumerated() {
+            slice.endpoints[index].hints = DiscoveryV1.EndpointHints { $0.forZones = [.init { $0.name = zone }] }
+        }
+        for (index, node) in nodes.enumerated() {
+            slice.endpoints[index].hints?.forNodes = [DiscoveryV1.ForNode { $0.name = "\(node)" }]
+        }
+        let ports = ServiceTable(nodeName: "n", zone: "a").ports(of: self.service(), slices: [slice])
+        #expect(ports.flatMap(\.internalEndpoints).map { $0.address.bytes[3] } == expected)
+    }
+
     @Test func theEntriesOfAServiceAreCountedWithoutMakingThem() {
         let slices = [self.slice(Array(repeating: ("10.244.0.2", true), count: 100))]
         #expect(ServiceTable.entryCount(of: self.service(), slices: slices) == 202)

@@ -14,6 +14,7 @@ enum QueueName {
         ReplicationManager.name: "replicationmanager",
         ResourceQuotaController.name: "resourcequota_primary",
         RootCAController.name: "root_ca_cert_publisher",
+        ServiceCIDRController.name: "ipaddresses",
         StaleDisruptionController.name: "stale_pod_disruption",
         TaintEvictionController.name: "noexec_taint_pod",
         VolumeProtectionController.name: "pvprotection",

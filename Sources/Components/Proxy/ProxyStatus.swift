@@ -17,10 +17,14 @@ struct ProxyStatus: Sendable {
         var pending = 0
     }
 
+    /// The IP families that are served. One table has the rules of both, so each reports the same syncs.
+    var families = [IPFamily.ipv4]
     var services = Changes()
     var endpoints = Changes()
     var failures = 0
-    var deletedConnections = 0
+    var deletedConnections: [IPFamily: Int] = [:]
+    /// The durations of the searches for stale conntrack entries.
+    var sweeps = Histogram(bounds: Self.bounds)
     /// False while the node is being deleted: load balancers then drain it.
     var isNodeEligible = true
     /// The answers of `/healthz` and `/livez`, counted by their status.
@@ -68,11 +72,15 @@ struct ProxyStatus: Sendable {
     mutating func answer(_ path: String, now: Instant, steady: Instant) -> PageServer.Page {
         guard path == "/healthz" || path == "/livez" else { return .notFound }
         let isForBalancers = path == "/healthz"
-        let status = self.isHealthy(at: steady) && (self.isNodeEligible || !isForBalancers) ? 200 : 503
+        let isHealthy = self.isHealthy(at: steady)
+        let status = isHealthy && (self.isNodeEligible || !isForBalancers) ? 200 : 503
         self.answers[path, default: [:]][status, default: 0] += 1
-        let text =
-            "{\"lastUpdated\": \"\(Self.text(self.lastSynced))\",\"currentTime\": \"\(Self.text(now))\""
-            + (isForBalancers ? ", \"nodeEligible\": \(self.isNodeEligible)}" : "}")
+        let (updated, health) = (#""lastUpdated":"\#(Self.text(self.lastSynced))""#, #""healthy":\#(isHealthy)"#)
+        let families = self.families.map { #""\#($0.rawValue)":{\#(updated),\#(health)}"# }.sorted()
+        var members = [updated, #""currentTime":"\#(Self.text(now))""#]
+        if isForBalancers { members.append(#""nodeEligible":\#(self.isNodeEligible)"#) }
+        members += [health, #""status":{\#(families.joined(separator: ","))}"#]
+        let text = "{\(members.joined(separator: ","))}"
         return .init(status: status, contentType: "application/json", text: text)
     }
 
@@ -83,27 +91,34 @@ struct ProxyStatus: Sendable {
             ("_partial", "a partial", self.durations.partial),
         ] {
             let help = "Latency of \(kind) sync of the rules, in seconds."
-            writer.add("kubeproxy_sync\(name)_proxy_rules_duration_seconds", help, [("", histogram)])
+            writer.add("kubeproxy_sync\(name)_proxy_rules_duration_seconds", help, self.byFamily { _ in histogram })
         }
         writer.add(
             "kubeproxy_network_programming_duration_seconds",
             "Time from a change of a pod or a Service to its rules.",
-            [("", self.programming)]
+            self.byFamily { _ in self.programming }
         )
         for (name, event, instant) in [("", "done", self.lastSynced), ("_queued", "queued", self.lastQueued)] {
             let seconds = Double(instant?.nanosecondsSinceEpoch ?? 0) / 1e9
-            writer.add("\(prefix)_last\(name)_timestamp_seconds", .gauge, "Time of the last sync \(event).", seconds)
+            let values = self.byFamily { _ in seconds }
+            writer.add("\(prefix)_last\(name)_timestamp_seconds", .gauge, "Time of the last sync \(event).", values)
         }
         for (name, changes) in [("service", self.services), ("endpoint", self.endpoints)] {
             writer.add("\(prefix)_\(name)_changes_total", .counter, "Changes of \(name)s.", changes.total)
             writer.add("\(prefix)_\(name)_changes_pending", .gauge, "Changes of \(name)s not synced.", changes.pending)
         }
-        writer.add("\(prefix)_nftables_sync_failures_total", .counter, "Failed syncs.", self.failures)
+        let failures = self.byFamily { _ in self.failures }
+        writer.add("\(prefix)_nftables_sync_failures_total", .counter, "Failed syncs.", failures)
+        writer.add(
+            "kubeproxy_conntrack_reconciler_sync_duration_seconds",
+            "Latency of a search for stale conntrack entries, in seconds.",
+            self.byFamily { _ in self.sweeps }
+        )
         writer.add(
             "kubeproxy_conntrack_reconciler_deleted_entries_total",
             .counter,
             "Stale conntrack entries deleted.",
-            self.deletedConnections
+            self.byFamily { self.deletedConnections[$0] ?? 0 }
         )
         for name in ["healthz", "livez"] {
             let counts = (self.answers["/\(name)"] ?? [:]).sorted { $0.key < $1.key }
@@ -112,9 +127,12 @@ struct ProxyStatus: Sendable {
         }
     }
 
-    /// A time as Go prints it, to the second.
+    private func byFamily<Value>(_ value: (IPFamily) -> Value) -> [(labels: String, Value)] {
+        self.families.map { (MetricsWriter.label("ip_family", $0.rawValue), value($0)) }
+    }
+
+    /// A time in RFC 3339, to the second.
     private static func text(_ instant: Instant?) -> String {
-        let text = TimeText.encode(seconds: instant?.secondsSinceEpoch ?? TimeText.range.lowerBound)
-        return "\(text.prefix(10)) \(text.dropFirst(11).prefix(8)) +0000 UTC"
+        TimeText.encode(seconds: instant?.secondsSinceEpoch ?? TimeText.range.lowerBound)
     }
 }

@@ -30,7 +30,7 @@ struct ServicePort: Hashable, Sendable {
         /// True if the pod is terminating but still serving: it gets connections only if no other endpoint can.
         var isEnding = false
         /// True if topology hints keep this node's connections from it, unless a local policy applies.
-        var isForOtherZones = false
+        var isHintedAway = false
 
         /// Orders by address and port. If two slices list the same endpoint, the ready one comes first.
         static func < (left: Endpoint, right: Endpoint) -> Bool {
@@ -74,7 +74,7 @@ struct ServicePort: Hashable, Sendable {
     var place: String { "\(self.owner)/\(self.transport.rawValue)/\(self.port)/\(self.family.nftSuffix)" }
 
     /// All endpoints that connections may go to, on whichever node.
-    var clusterEndpoints: [Endpoint] { Self.best(of: self.endpoints.filter { !$0.isForOtherZones }) }
+    var clusterEndpoints: [Endpoint] { Self.best(of: self.endpoints.filter { !$0.isHintedAway }) }
 
     /// The endpoints for connections from within the cluster to its addresses.
     var internalEndpoints: [Endpoint] { self.isInternalTrafficLocal ? self.localEndpoints : self.clusterEndpoints }

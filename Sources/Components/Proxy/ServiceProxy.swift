@@ -79,13 +79,13 @@ package final class ServiceProxy: Sendable {
             clock: self.clock,
             logger: self.logger
         ) { self.state.withLock { $0.status.isHealthy(at: self.clock.steady()) } }
-        self.queue { _ in }
+        self.queue { $0.status.families = self.families }
         try await withThrowingTaskGroup(of: Void.self) { group in
             group.addPart("informers") { try await informers.run() }
             group.addPart("health checks") { await servers.run() }
             if let port = self.configuration.healthPort {
                 group.addPart("healthz") {
-                    await servers.serve(port) { path in
+                    await servers.serve(port) { path, _ in
                         self.state.withLock {
                             $0.status.answer(path, now: self.clock.now(), steady: self.clock.steady())
                         }
@@ -93,15 +93,24 @@ package final class ServiceProxy: Sendable {
                 }
             }
             if let port = self.configuration.metricsPort {
-                group.addPart("metrics") {
-                    await servers.serve(port, host: self.configuration.metricsAddress) { self.metricsPage(at: $0) }
-                }
+                group.addPart("metrics") { await self.serveMetrics(on: port, by: servers) }
             }
             group.addPart("rule sync") {
                 await informers.waitForSync()
                 try await self.keep(sources, nft: nft, servers: servers)
             }
             try await group.next()
+        }
+    }
+
+    private func serveMetrics(on port: UInt16, by servers: HealthCheckServers) async {
+        let pages = ComponentPages(
+            name: "kube-proxy",
+            paths: ["/healthz", "/metrics", "/proxyMode"],
+            clock: self.clock
+        )
+        await servers.serve(port, host: self.configuration.metricsAddress) { path, request in
+            pages.page(at: path, for: request) ?? self.metricsPage(at: path)
         }
     }
 
@@ -252,8 +261,12 @@ package final class ServiceProxy: Sendable {
     private func sweep(_ kept: inout Kept) {
         guard kept.maps?.unswept.isEmpty == false else { return }
         do {
-            let count = try kept.maps.map(StaleConnections.sweep) ?? 0
-            self.state.withLock { $0.status.deletedConnections += count }
+            let start = self.clock.steady()
+            let counts = try kept.maps.map(StaleConnections.sweep) ?? [:]
+            self.state.withLock { state in
+                state.status.deletedConnections.merge(counts, uniquingKeysWith: +)
+                state.status.sweeps.record(self.clock.steady() - start)
+            }
             kept.maps?.unswept = []
         } catch {
             self.logger.warning("failed to delete stale conntrack entries", metadata: ["error": "\(error)"])

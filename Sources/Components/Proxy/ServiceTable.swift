@@ -83,7 +83,7 @@ struct ServiceTable {
         slices: [DiscoveryV1.EndpointSlice]
     ) -> [ServicePort.Endpoint] {
         var found: [ServicePort.Endpoint] = []
-        var areAllHinted = self.zone != nil
+        var hints: [(index: Int, hints: DiscoveryV1.EndpointHints?)] = []
         for slice in slices {
             let port = slice.ports.first {
                 ($0.name ?? "") == portName && ($0.protocol ?? .tcp).rawValue.lowercased() == transport.rawValue
@@ -98,18 +98,14 @@ struct ServiceTable {
                 else { continue }
                 var place = ServicePort.Endpoint(address: address, port: number)
                 (place.isLocal, place.isEnding) = (node == nil || node == self.nodeName, !isReady)
-                if isReady, areAllHinted {
-                    let zones = endpoint.hints?.forZones ?? []
-                    areAllHinted = !zones.isEmpty
-                    place.isForOtherZones = !zones.contains { $0.name == self.zone }
-                }
+                if isReady { hints.append((found.count, endpoint.hints)) }
                 found.append(place)
             }
         }
-        // Hints count only if every ready endpoint has some, and one is for this zone.
-        if !areAllHinted || found.allSatisfy({ $0.isEnding || $0.isForOtherZones }) {
-            for index in found.indices { found[index].isForOtherZones = false }
-        }
+        let away =
+            Self.hintedAway(from: self.nodeName, hints.map { $0.hints?.forNodes.map(\.name) ?? [] })
+            ?? Self.hintedAway(from: self.zone, hints.map { $0.hints?.forZones.map(\.name) ?? [] })
+        for (ready, isAway) in zip(hints, away ?? []) { found[ready.index].isHintedAway = isAway }
         found.sort()
         return found.indices.compactMap { index in
             let isRepeated =
@@ -117,6 +113,14 @@ struct ServiceTable {
                 && found[index - 1].port == found[index].port
             return isRepeated ? nil : found[index]
         }
+    }
+
+    /// Says for each ready endpoint whether its hints name only other nodes or zones than this one. Returns nil if
+    /// these hints do not count: unless every endpoint has some, and one is for this place.
+    private static func hintedAway(from place: String?, _ hints: [[String]]) -> [Bool]? {
+        guard let place, !hints.contains(where: \.isEmpty) else { return nil }
+        let away = hints.map { !$0.contains(place) }
+        return away.contains(false) ? away : nil
     }
 
     private static func addresses(_ texts: [String], of family: IPFamily) -> [IPAddress] {

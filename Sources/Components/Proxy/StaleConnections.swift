@@ -33,19 +33,19 @@ struct StaleConnections {
         return frontends
     }
 
-    /// Deletes the stale entries, and returns their number.
-    static func sweep(_ maps: ServiceMaps) throws(SyscallError) -> Int {
+    /// Deletes the stale entries, and returns their number in each family.
+    static func sweep(_ maps: ServiceMaps) throws(SyscallError) -> [IPFamily: Int] {
         let addresses = maps.unswept.contains { $0.address == nil } ? try HostLinks().addresses : []
         let stale = StaleConnections(
             frontends: maps.unswept,
             routes: maps.routes,
             nodeAddresses: Set(addresses.compactMap { IPAddress($0) })
         )
-        var count = 0
+        var counts: [IPFamily: Int] = [:]
         for family in IPFamily.allCases where maps.unswept.contains(where: { $0.family == family }) {
-            count += try Conntrack.delete(family, transport: .udp, where: stale.contains)
+            counts[family] = try Conntrack.delete(family, transport: .udp, where: stale.contains)
         }
-        return count
+        return counts
     }
 
     /// True for a UDP flow through one of the frontends that does not lead to a serving endpoint.

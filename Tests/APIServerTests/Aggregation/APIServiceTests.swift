@@ -46,12 +46,16 @@ struct APIServiceTests {
             #expect(try await server.mergePatch(services + "/far", patch).status == 200)
             try await server.availability(
                 Self.name,
-                is: #"False EndpointsNotFound cannot find endpoints for service/far in "default""#
+                is: #"False EndpointsNotFound cannot find endpointslices for service/far in "default""#
             )
-            let endpoints = "/api/v1/namespaces/default/endpoints"
-            let none = #"{"metadata":{"name":"far"},"subsets":[{"addresses":[{"ip":"10.1.2.3"}],"#
-            try await server.make(endpoints, none + #""ports":[{"name":"web","port":1}]}]}"#)
-            let missing = #"endpoints for service/far in "default" have no addresses with port name "https""#
+            let slices = "/apis/discovery.k8s.io/v1/namespaces/default/endpointslices"
+            let slice = """
+                {"metadata":{"name":"a","labels":{"kubernetes.io/service-name":"far"}},"addressType":"IPv4",
+                 "endpoints":[{"addresses":["10.1.2.3"],"conditions":{"ready":false}}],
+                 "ports":[{"name":"https","port":1}]}
+                """
+            try await server.make(slices, slice)
+            let missing = #"endpointslices for service/far in "default" have no addresses with port name "https""#
             try await server.availability(Self.name, is: "False MissingEndpoints \(missing)")
             #expect(try await server.send("DELETE", services + "/far").status == 200)
             try await server.make(

@@ -12,9 +12,9 @@ struct FirewallTests {
                 + ShellScript.text("Firewall/pods-work-behind-all-kinds-of-firewall")
         )
         let expected = [
-            "pods": "web\nweb\nweb\nout\nout\n1",
+            "pods": "web\nweb\nweb\nweb\nout\nout\n1",
             "published": "7 web",
-            "closed": "5 0.000000\n0",
+            "closed": "6 0.000000\n0",
             "places": "-P FORWARD ACCEPT\n-j DROP\n-j ACCEPT\n-j refuse\ndrop\naccept\nreject\ndrop",
             "reloaded": "web\nweb",
             "denied": "28\nblocked",

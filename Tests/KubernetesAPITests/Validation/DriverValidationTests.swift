@@ -37,8 +37,8 @@ struct DriverValidationTests {
         let changed = good.replacing(#""nodeID":"n""#, with: #""nodeID":"m""#)
         #expect(
             try updateErrors(StorageV1.CSINode.self, changed, from: good) == [
-                #"CSINodeDriver: Invalid value: storage.CSINodeDriver{Name:"d.io", NodeID:"m", "#
-                    + #"TopologyKeys:[]string{"a.b/zone"}}: field is immutable"#
+                #"CSINodeDriver: Invalid value: {"Name":"d.io","NodeID":"m","#
+                    + #""TopologyKeys":["a.b/zone"],"Allocatable":null}: field is immutable"#
             ]
         )
         #expect(try updateErrors(StorageV1.CSINode.self, node(""), from: good) == [])
@@ -82,7 +82,7 @@ struct DriverValidationTests {
             #""controller":"c","parameters":{"name":"n","scope":"Namespace"}"#,
             [
                 #"spec.controller: Invalid value: "c": must be a domain-prefixed path (such as "acme.io/foo")"#,
-                "spec.parameters.kind: Required value: kind is required",
+                "spec.parameters.kind: Required value",
                 "spec.parameters.namespace: Required value: `parameters.scope` is set to 'Namespace'",
             ]
         ),

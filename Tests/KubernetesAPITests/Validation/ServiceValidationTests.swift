@@ -27,7 +27,7 @@ struct ServiceValidationTests {
             #""clusterIP":"10.0.0.1","clusterIPs":["10.0.0.1","10.0.0.2"],"ipFamilies":["IPv4","IPv4"]"#,
             [
                 #"spec.ipFamilies[1]: Duplicate value: "IPv4""#,
-                #"spec.clusterIPs: Invalid value: []string{"10.0.0.1", "10.0.0.2"}: may specify no more than "#
+                #"spec.clusterIPs: Invalid value: ["10.0.0.1","10.0.0.2"]: may specify no more than "#
                     + #"one IP for "#
                     + "each IP family",
             ]
@@ -36,7 +36,7 @@ struct ServiceValidationTests {
         (
             #""clusterIP":"10.0.0.1","clusterIPs":["10.0.0.1","::ffff:10.0.0.2"],"ipFamilies":["IPv4","IPv6"]"#,
             [
-                #"spec.clusterIPs: Invalid value: []string{"10.0.0.1", "::ffff:10.0.0.2"}: may specify no more than "#
+                #"spec.clusterIPs: Invalid value: ["10.0.0.1","::ffff:10.0.0.2"]: may specify no more than "#
                     + "one IP for each IP family",
                 #"spec.clusterIPs[1]: Invalid value: "::ffff:10.0.0.2": expected an IPv6 value as indicated by "#
                     + "`ipFamilies[1]`",
@@ -45,7 +45,7 @@ struct ServiceValidationTests {
         (
             #""clusterIP":"None","clusterIPs":["None","10.0.0.2"]"#,
             [
-                #"spec.clusterIPs: Invalid value: []string{"None", "10.0.0.2"}: 'None' must be the first and "#
+                #"spec.clusterIPs: Invalid value: ["None","10.0.0.2"]: 'None' must be the first and "#
                     + #"only value"#
             ]
         ),
@@ -100,7 +100,8 @@ struct ServiceValidationTests {
             #""trafficDistribution":"x","internalTrafficPolicy":"x""#,
             [
                 #"spec.internalTrafficPolicy: Unsupported value: "x": supported values: "Cluster", "Local""#,
-                #"spec.trafficDistribution: Unsupported value: "x": supported values: "PreferClose""#,
+                #"spec.trafficDistribution: Unsupported value: "x": supported values: "PreferClose", "#
+                    + #""PreferSameZone", "PreferSameNode""#,
             ]
         ),
     ])
@@ -118,10 +119,10 @@ struct ServiceValidationTests {
         #expect(try errors(one + #","ipFamilyPolicy":"SingleStack""#, from: both) == [])
         #expect(
             try errors(one, from: both) == [
-                #"spec.ipFamilyPolicy: Invalid value: "null": must be set to 'SingleStack' when releasing the "#
+                #"spec.ipFamilyPolicy: Invalid value: null: must be set to 'SingleStack' when releasing the "#
                     + #"secondary "#
                     + "clusterIP",
-                #"spec.ipFamilyPolicy: Invalid value: "null": must be set to 'SingleStack' when releasing the "#
+                #"spec.ipFamilyPolicy: Invalid value: null: must be set to 'SingleStack' when releasing the "#
                     + #"secondary "#
                     + "ipFamily",
             ]

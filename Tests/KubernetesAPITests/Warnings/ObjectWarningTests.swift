@@ -93,7 +93,7 @@ struct ObjectWarningTests {
         let expected = [
             "spec.template.spec.topologySpreadConstraints[0].labelSelector: a null labelSelector results in matching "
                 + "no pod",
-            "spec.template.spec.volumes[0].gitRepo: deprecated in v1.11",
+            "spec.template.spec.volumes[0].gitRepo: deprecated in v1.11, and disabled by default in v1.33+",
         ]
         #expect(ObjectWarnings.texts(of: old.underlying) == expected)
         #expect(ObjectWarnings.texts(of: new.underlying, from: old.underlying) == [])
@@ -107,8 +107,9 @@ struct ObjectWarningTests {
                 CoreV1.Service.self,
                 #"{"metadata":{"name":"s"},"spec":{"externalIPs":["2001:db8:0:0::1","2001:db8::1","192.0.2.1"]}}"#
             ) == [
-                #"spec.externalIPs[0]: IPv6 address "2001:db8:0:0::1" is not in RFC 5952 canonical format "#
-                    + #"("2001:db8::1"), which may cause controller apply-loops"#
+                #"spec.externalIPs[0]: IPv6 address "2001:db8:0:0::1" should be in RFC 5952 canonical format "#
+                    + #"("2001:db8::1")"#,
+                "spec.externalIPs is deprecated and may no longer be implemented in some clusters",
             ]
         )
         #expect(

@@ -60,6 +60,7 @@ struct FirewallAddOn: AddOn {
 private struct FirewallPasses {
     let logger: Logger
     private let options: ClusterOptions
+    private let added: AddedServiceRanges
     private var keeper: FirewallKeeper
     private var ingress: (version: FileVersion?, ports: Set<Int>) = (nil, [])
     /// The firewalls as they were when the work that depends on nothing else was last done.
@@ -68,6 +69,7 @@ private struct FirewallPasses {
 
     init(_ node: NodeComponents) throws {
         (self.options, self.logger) = (node.options, node.logger.of("firewall"))
+        self.added = node.addedServiceRanges
         self.keeper = try FirewallKeeper(
             cluster: node.options.tableName,
             families: node.options.families,
@@ -124,7 +126,7 @@ private struct FirewallPasses {
         let version = haproxy.configurationVersion
         if version != self.ingress.version { self.ingress = (version, haproxy.ports) }
         var traffic = FirewallTraffic(bridge: options.bridgeName, podRanges: options.podRanges)
-        traffic.serviceRanges = options.serviceRanges
+        traffic.serviceRanges = options.serviceRanges + self.added.ranges
         if !options.hasExternalNetwork { traffic.nodePodRanges = options.nodePodRanges }
         traffic.publishedPorts = self.ingress.ports
         traffic.podPorts = Set([options.kubeletPort] + (options.isWorker ? [] : [options.securePort]))

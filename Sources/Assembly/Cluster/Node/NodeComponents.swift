@@ -30,6 +30,7 @@ struct NodeComponents: Sendable {
     let client: @Sendable (ClusterCertificate) throws -> KubernetesClient
     /// Makes the kubelet, with the certificates of this kind of node.
     let kubelet: @Sendable (inout Kubelet.Configuration, Logger) throws -> Kubelet
+    let addedServiceRanges = AddedServiceRanges()
 
     var layout: ClusterLayout { ClusterLayout(self.options) }
     var clock: any WallClock { self.registration.clock }
@@ -96,6 +97,16 @@ struct NodeComponents: Sendable {
                     await ControlPlaneNode.attempt(self.logger) {
                         try await self.registration.applyMarks(isFirst: false)
                     }
+                }
+            }
+            // The nodes of a kubeadm cluster may not read ServiceCIDRs.
+            if !self.options.isInKubeadmCluster {
+                group.addPart("service ranges") {
+                    try await self.addedServiceRanges.run(
+                        self.options,
+                        client: self.client(.proxy),
+                        logger: self.logger
+                    )
                 }
             }
             if let paths = self.options.hostPaths { group.addPart("usual paths") { try await self.keep(paths) } }

@@ -37,6 +37,20 @@ struct PodBridge {
         }
     }
 
+    /// Routes further Service ranges to the bridge where the machine has no route to them, and removes former ones.
+    func route(_ ranges: Set<CIDR>, dropping former: Set<CIDR>) async throws {
+        guard !ranges.isEmpty || !former.isEmpty, if_nametoindex(self.name) != 0 else { return }
+        // A ServiceCIDR may repeat the range of the pods, whose route has to stay.
+        for range in former.subtracting(self.options.nodePodRanges)
+        where try KernelRoutes.destinations(range.family, link: self.name).contains(range) {
+            try await Self.ip("route", "delete", range.description, "dev", self.name)
+        }
+        for range in ranges {
+            guard let first = range.address(at: 1), first.isGlobalUnicast, first.localSource == nil else { continue }
+            try await Self.ip("route", "replace", range.description, "dev", self.name)
+        }
+    }
+
     private var mac: String { Self.mac(for: self.options.podGateway) }
 
     /// Returns a fixed MAC address for the bridge with this IP. Without one, a bridge's MAC address changes as ports

@@ -6,8 +6,13 @@ extension APIServer {
     /// Builds the allocator of Services' cluster IPs and node ports from the configured ranges.
     static func allocation(
         _ configuration: Configuration,
-        _ store: any KeyValueStore
+        stored: StoredObjects,
+        makeUID: @escaping @Sendable () -> String
     ) throws -> ServiceAllocation {
+        guard let records = stored.of(NetworkingV1.IPAddress.self) else {
+            throw StatusError.internalError("Services need the API networking.k8s.io/v1 for their cluster IPs")
+        }
+        let store = stored.store
         let ranges = configuration.serviceCIDRs.compactMap(ClusterIPRange.init)
         guard !ranges.isEmpty, Set(ranges.map(\.family)).count == configuration.serviceCIDRs.count else {
             let text = configuration.serviceCIDRs.joined(separator: ",")
@@ -24,13 +29,19 @@ extension APIServer {
                 key: "/registry/ranges/\(name)",
                 range: range.text,
                 count: range.usableCount,
-                reserved: min(max(16, range.usableCount / 16), 256),
+                reserved: 0,
                 random: random
             )
-            return ServiceAllocation.Pool(range: range, allocator: allocator)
+            return ClusterIPAllocator.Pool(range: range, allocator: allocator)
         }
         return ServiceAllocation(
-            pools: pools,
+            addresses: ClusterIPAllocator(
+                pools: pools,
+                stored: stored,
+                records: records,
+                random: random,
+                makeUID: makeUID
+            ),
             ports: ports,
             portAllocator: NumberAllocator(
                 store: store,
@@ -39,7 +50,8 @@ extension APIServer {
                 count: ports.count,
                 reserved: min(max(16, ports.count / 32), 128),
                 random: random
-            )
+            ),
+            sharesStore: configuration.sharesStore
         )
     }
 }

@@ -24,7 +24,7 @@ package struct KubeletServingApprover: Controller {
     package var watches: [Watch<ObjectKey>] {
         [
             .objects(CertificatesV1.CertificateSigningRequest.self),
-            .reading(CoreV1.Service.self), .reading(CoreV1.Endpoints.self),
+            .reading(CoreV1.Service.self), .reading(CoreV1.Endpoints.self), .reading(NetworkingV1.ServiceCIDR.self),
             Watch(CoreV1.Node.resource) { change, world in
                 let addresses = [change.old, change.new].map { $0.map { CoreV1.Node(underlying: $0).status.addresses } }
                 guard addresses[0] != addresses[1] else { return [] }
@@ -67,8 +67,10 @@ package struct KubeletServingApprover: Controller {
         for address in servers?.subsets.flatMap(\.addresses) ?? [] {
             owners[ReservedNames.canonical(address.ip)] = "an API server"
         }
+        var reserved = self.reserved
+        reserved.ranges += world.list(NetworkingV1.ServiceCIDR.self).flatMap(\.ranges)
         for name in names {
-            if let objection = self.reserved.objection(to: name) { return objection }
+            if let objection = reserved.objection(to: name) { return objection }
             let canonical = ReservedNames.canonical(name)
             if let owner = owners[canonical] { return "\(name) belongs to \(owner)" }
             // Pods find a Service as NAME.NAMESPACE, by their DNS search path.

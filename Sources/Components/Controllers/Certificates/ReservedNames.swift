@@ -4,7 +4,7 @@ package import Core
 /// signs those certificates also vouches for the API server.
 package struct ReservedNames: Sendable {
     private let serverNames: Set<String>
-    private let ranges: [CIDR]
+    var ranges: [CIDR]
     private let pool: AddressPool?
 
     /// - Parameters:

@@ -42,6 +42,7 @@ package struct EndpointSliceController: Controller {
                 addressType: family.addressType,
                 zones: zones,
                 hints: hints,
+                hintsNodes: TopologyHints.nameNodes(for: service),
                 shownAsServing: Set(serving.compactMap { $0.targetRef?.uid })
             )
             writes += plan.writes(for: endpoints, present: slices)

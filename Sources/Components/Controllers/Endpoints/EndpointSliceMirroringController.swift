@@ -86,8 +86,12 @@ package struct EndpointSliceMirroringController: Controller {
             let addresses = subset.addresses.map { ($0, true) } + subset.notReadyAddresses.map { ($0, false) }
             skipped += max(0, addresses.count - Self.addressesMax)
             for (address, isReady) in addresses.prefix(Self.addressesMax) {
-                let type: DiscoveryV1.AddressType = address.ip.contains(":") ? .ipv6 : .ipv4
-                let endpoint = Self.endpoint(address, isReady: isReady)
+                // Endpoints may spell an address in ways that slices may not.
+                guard let ip = IPAddress(address.ip) else {
+                    result.warning = "\(address.ip) is not mirrored: write it without leading zeros"
+                    continue
+                }
+                let (type, endpoint) = (ip.family.addressType, Self.endpoint(address, at: ip, isReady: isReady))
                 guard let place = groups.firstIndex(where: { $0.addressType == type && $0.ports == ports }) else {
                     groups.append(Group(addressType: type, ports: ports, endpoints: [endpoint]))
                     continue
@@ -106,9 +110,11 @@ package struct EndpointSliceMirroringController: Controller {
         return groups
     }
 
-    private static func endpoint(_ address: CoreV1.EndpointAddress, isReady: Bool) -> DiscoveryV1.Endpoint {
+    private static func endpoint(_ address: CoreV1.EndpointAddress, at ip: IPAddress, isReady: Bool)
+        -> DiscoveryV1.Endpoint
+    {
         DiscoveryV1.Endpoint {
-            $0.addresses = [address.ip]
+            $0.addresses = [ip.description]
             $0.conditions.ready = isReady
             $0.hostname = address.hostname.nonEmpty
             $0.nodeName = address.nodeName

@@ -15,6 +15,8 @@ struct SlicePlan {
     let zones: [String: String]
     /// The zones that endpoints shall serve, by their pods' uids.
     let hints: [String: String]
+    /// True if ready endpoints shall serve their own nodes.
+    let hintsNodes: Bool
     /// The uids of the pods that the present slices show as serving.
     let shownAsServing: Set<String>
 
@@ -98,6 +100,16 @@ struct SlicePlan {
         }
     }
 
+    private func hints(of endpoint: PodEndpoint) -> DiscoveryV1.EndpointHints? {
+        let zone = self.hints[endpoint.target.uid]
+        let node = self.hintsNodes && endpoint.isReady ? endpoint.nodeName.nonEmpty : nil
+        guard zone != nil || node != nil else { return nil }
+        var hints = DiscoveryV1.EndpointHints()
+        if let zone { hints.forZones = [DiscoveryV1.ForZone { $0.name = zone }] }
+        if let node { hints.forNodes = [DiscoveryV1.ForNode { $0.name = node }] }
+        return hints
+    }
+
     private func endpoint(_ endpoint: PodEndpoint) -> DiscoveryV1.Endpoint {
         DiscoveryV1.Endpoint {
             $0.addresses = [endpoint.address]
@@ -107,9 +119,7 @@ struct SlicePlan {
             $0.hostname = endpoint.hostname
             $0.nodeName = endpoint.nodeName.nonEmpty
             $0.zone = self.zones[endpoint.nodeName]
-            $0.hints = self.hints[endpoint.target.uid].map { zone in
-                DiscoveryV1.EndpointHints { $0.forZones = [DiscoveryV1.ForZone { $0.name = zone }] }
-            }
+            $0.hints = self.hints(of: endpoint)
             $0.targetRef = endpoint.target
         }
     }

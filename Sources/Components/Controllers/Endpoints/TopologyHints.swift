@@ -61,8 +61,14 @@ enum TopologyHints {
         return Self.spread(own, over: capacity)
     }
 
+    /// True if each ready endpoint shall also serve its own node (KEP-3015).
+    static func nameNodes(for service: CoreV1.Service) -> Bool {
+        service.spec.trafficDistribution == "PreferSameNode" && !Self.isAutomatic(service)
+    }
+
     private static func areWanted(by service: CoreV1.Service) -> Bool {
-        service.spec.trafficDistribution == "PreferClose" || Self.isAutomatic(service)
+        ["PreferClose", "PreferSameZone", "PreferSameNode"].contains(service.spec.trafficDistribution ?? "")
+            || Self.isAutomatic(service)
     }
 
     /// True if the Service asks for Topology Aware Routing. The older annotation takes precedence.

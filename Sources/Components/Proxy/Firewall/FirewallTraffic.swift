@@ -73,8 +73,14 @@ package struct FirewallTraffic: Hashable, Sendable {
 
     /// Returns the conditions for connections to node ports, load balancers and host ports that also meet another.
     private func published(_ condition: (CIDR) -> String) -> [String] {
-        zip(self.podRanges, self.serviceRanges).map { pods, services in
-            "ct status dnat ct original \(pods.family.nftHeader) daddr != \(services.masked) \(condition(pods))"
+        let all = Set(self.serviceRanges.map(\.masked))
+        // The intervals of a set must not overlap, as ServiceCIDRs may.
+        let widest = all.filter { range in !all.contains { $0 != range && $0.contains(range) } }
+        return self.podRanges.compactMap { pods in
+            let services = widest.filter { $0.family == pods.family }.map(\.description).sorted()
+            guard let first = services.first else { return nil }
+            let list = services.count == 1 ? first : "{ \(services.joined(separator: ", ")) }"
+            return "ct status dnat ct original \(pods.family.nftHeader) daddr != \(list) \(condition(pods))"
         }
     }
 

@@ -4,6 +4,16 @@ internal import Wire
 
 extension TableRows {
     static func addServices(_ rows: inout Registration) {
+        rows.add(NetworkingV1.ServiceCIDR.self, columns: [.objectName(), "CIDRs", "Age"]) { range, name, age, _ in
+            [name, .string(range.spec.cidrs.joined(separator: ",")), age]
+        }
+        rows.add(NetworkingV1.IPAddress.self, columns: [.objectName(), "ParentRef"]) { address, name, _, _ in
+            let parent = address.spec.parentRef.map { parent in
+                let resource = GroupResource(group: parent.group, resource: parent.resource).description.lowercased()
+                return [resource, parent.namespace, parent.name].filter { !$0.isEmpty }.joined(separator: "/")
+            }
+            return [name, .string(CellText.orNone(parent))]
+        }
         rows.add(
             CoreV1.Service.self,
             columns: [.objectName(), "Type", "Cluster-IP", "External-IP", "Port(s)", "Age", .wide("Selector")]

@@ -113,12 +113,12 @@ enum Check {
         guard value.isString else { return Self.nonNegative(value.intVal, path) }
         let digits = value.strVal.dropLast().utf8
         let isPercent = value.strVal.hasSuffix("%") && !digits.isEmpty && digits.allSatisfy(NameRules.isDigit)
-        return isPercent ? [] : [.invalid(path, BadValue(value), NameRules.percentError)]
+        return isPercent ? [] : [.invalid(path, .message(value), NameRules.percentError)]
     }
 
     static func notMoreThanAll(_ value: IntStr.IntOrString?, _ path: FieldPath) -> [FieldError] {
         guard let value, let percent = value.percent, percent > 100 else { return [] }
-        return [.invalid(path, BadValue(value), "must not be greater than 100%")]
+        return [.invalid(path, .message(value), "must not be greater than 100%")]
     }
 
     static func count(_ elements: some Collection, max: Int, _ path: FieldPath) -> [FieldError] {
@@ -165,21 +165,43 @@ enum Check {
         return [.invalid(path, .integer(mode), "must be a number between 0 and 0777 (octal), both inclusive")]
     }
 
+    static let notCanonical = "must be in canonical form"
+
     /// Validates a CIDR.
     static func network(_ value: String, _ path: FieldPath) -> [FieldError] {
-        CIDR(value) == nil ? [.invalid(path, value, Self.noNetwork)] : []
+        guard let text = AddressText(range: value) else {
+            return [.invalid(path, value, "must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)")]
+        }
+        return text.fault.map { [.invalid(path, value, $0.rawValue)] } ?? []
     }
 
-    static let noNetwork = "must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)"
-
     static func ipAddress(_ value: String, _ path: FieldPath) -> [FieldError] {
-        IPAddress(value) != nil
-            ? [] : [.invalid(path, value, "must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)")]
+        guard let text = AddressText(address: value) else {
+            return [.invalid(path, value, "must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)")]
+        }
+        return text.fault.map { [.invalid(path, value, $0.rawValue)] } ?? []
+    }
+
+    /// Validates a CIDR in a field that allows only one way to write it.
+    static func canonicalNetwork(_ value: String, _ path: FieldPath) -> [FieldError] {
+        Self.network(value, path) + Self.spelling(value, of: AddressText(range: value), at: path)
+    }
+
+    /// Validates an IP address in a field that allows only one way to write it.
+    static func canonicalAddress(_ value: String, _ path: FieldPath) -> [FieldError] {
+        Self.ipAddress(value, path) + Self.spelling(value, of: AddressText(address: value), at: path)
+    }
+
+    private static func spelling(_ value: String, of text: AddressText?, at path: FieldPath) -> [FieldError] {
+        guard let text, text.fault == nil, text.canonical != value else { return [] }
+        return [.invalid(path, value, "\(Self.notCanonical) (\(GoSyntax.quoted(text.canonical)))")]
     }
 
     /// Validates an IP address that other machines must reach: not unspecified, loopback or link-local.
     static func nonSpecialAddress(_ value: String, _ path: FieldPath) -> [FieldError] {
-        guard let address = IPAddress(value) else { return [.invalid(path, value, "must be a valid IP address")] }
+        guard let address = AddressText(address: value)?.address else {
+            return [.invalid(path, value, "must be a valid IP address")]
+        }
         let obstacle: String
         switch address.specialRange {
         case nil: return []

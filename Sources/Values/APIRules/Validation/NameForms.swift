@@ -5,8 +5,8 @@ enum NameForms {
     /// The rule for names of a kind; most are subdomains.
     static func rule(of kind: GroupKind) -> (String) -> [String] {
         switch kind.description {
-        case "Namespace", "StatefulSet.apps": NameRules.dnsLabel
-        case "Service": NameRules.dns1035Label
+        case "Namespace", "Service", "StatefulSet.apps": NameRules.dnsLabel
+        case "IPAddress.networking.k8s.io": ServiceCIDRRules.addressName
         case "Role.rbac.authorization.k8s.io", "ClusterRole.rbac.authorization.k8s.io",
             "RoleBinding.rbac.authorization.k8s.io", "ClusterRoleBinding.rbac.authorization.k8s.io",
             "APIService.apiregistration.k8s.io", "CertificateSigningRequest.certificates.k8s.io", "Event",

@@ -11,35 +11,30 @@ enum ServiceWarnings {
         if service.metadata.annotations[hints] != nil {
             warnings.append("annotation \(hints) is deprecated, please use service.kubernetes.io/topology-mode instead")
         }
-        let clusterIPs = spec.isHeadless ? [] : spec.clusterIPs
-        for (name, addresses) in [("clusterIPs", clusterIPs), ("externalIPs", spec.externalIPs)] {
-            for (index, address) in addresses.enumerated() {
-                warnings += Self.form(of: address, "address", path.child(name).index(index))
-            }
+        warnings += AddressWarnings.texts(addresses: spec.clusterIPs, at: path.child("clusterIPs").index)
+        let balancing = [
+            ("loadBalancerIP", !spec.loadBalancerIP.isEmpty), ("externalIPs", !spec.externalIPs.isEmpty),
+            ("SessionAffinity", spec.sessionAffinity == .clientIP),
+        ]
+        for (name, isSet) in balancing where isSet && spec.isHeadless {
+            warnings.append("spec.\(name) is ignored for headless services")
         }
-        warnings += Self.form(of: spec.loadBalancerIP, "address", path.child("loadBalancerIP"))
-        for (index, range) in spec.loadBalancerSourceRanges.enumerated() {
-            warnings += Self.form(of: range, "prefix", path.child("loadBalancerSourceRanges").index(index))
+        warnings += AddressWarnings.texts(addresses: spec.externalIPs, at: path.child("externalIPs").index)
+        if !spec.externalIPs.isEmpty, !spec.isHeadless, spec.type != .externalName {
+            warnings.append("spec.externalIPs is deprecated and may no longer be implemented in some clusters")
         }
+        warnings += AddressWarnings.texts(addresses: [spec.loadBalancerIP]) { _ in path.child("loadBalancerIP") }
+        let sources = path.child("loadBalancerSourceRanges")
+        warnings += AddressWarnings.texts(ranges: spec.loadBalancerSourceRanges, at: sources.index)
         if spec.type == .externalName, !spec.externalIPs.isEmpty {
             warnings.append(#"spec.externalIPs is ignored when spec.type is "ExternalName""#)
         }
         if spec.type != .externalName, !spec.externalName.isEmpty {
             warnings.append(#"spec.externalName is ignored when spec.type is not "ExternalName""#)
         }
+        if spec.trafficDistribution == "PreferClose" {
+            warnings.append(#"spec.trafficDistribution: "PreferClose" is deprecated; use "PreferSameZone""#)
+        }
         return warnings
-    }
-
-    /// Warns about a non-canonical IPv6 address, which clients that compare strings would treat as a different one.
-    private static func form(of text: String, _ noun: String, _ path: FieldPath) -> [String] {
-        let parts = text.split(separator: "/", maxSplits: 1)
-        guard text.contains(":"), let first = parts.first, let address = IPAddress(String(first)) else { return [] }
-        let canonical = ([address.isIPv4 ? "::ffff:\(address)" : "\(address)"] + parts.dropFirst().map(String.init))
-            .joined(separator: "/")
-        guard canonical != text else { return [] }
-        return [
-            "\(path): IPv6 \(noun) \(GoSyntax.quoted(text)) is not in RFC 5952 canonical format "
-                + "(\(GoSyntax.quoted(canonical))), which may cause controller apply-loops"
-        ]
     }
 }

@@ -27,7 +27,7 @@ holder=$(eventually kubectl get lease -n kube-system martlet-control-plane \
 martlet node stop $holder --data-dir $D/data | grep Error
 eventually kubectl get configmap kept -o name --request-timeout 2s
 echo "== leave"; martlet node start $holder --data-dir $D/data | grep Error
-has_two() { [ $(k get endpoints kubernetes -o json | jq '.subsets[0].addresses | length') = 2 ]; }
+has_two() { [ $(kubectl 2>/dev/null get endpoints kubernetes -o json | jq '.subsets[0].addresses | length') = 2 ]; }
 until_true has_two
 martlet node exec $holder --data-dir $D/data -- $M leave --data-dir $D/data/nodes/$holder | grep Error
 k get nodes -o name | wc -l

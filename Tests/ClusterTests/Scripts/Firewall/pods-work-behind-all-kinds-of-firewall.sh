@@ -29,16 +29,20 @@ nft "$handwritten"; rules > $D/before
 timeout 100 $M up $F --detach --sample > $D/up 2>&1 || cat $D/up
 pod web "$(hostname)"; k create ingress web --default-backend web:80 >/dev/null
 k create service loadbalancer balanced --tcp 81:8080 >/dev/null; k set selector service balanced app=web >/dev/null
+echo '{"apiVersion": "networking.k8s.io/v1", "kind": "ServiceCIDR", "metadata": {"name": "more"},
+    "spec": {"cidrs": ["10.32.0.0/24"]}}' | k create -f - >/dev/null
+k expose pod web --name added --cluster-ip 10.32.0.7 --port 80 --target-port 8080 >/dev/null
+until_true eval 'nft list ruleset | grep 10.32.0.0/24'
 k wait --for=condition=Ready pod/web --timeout=120s >/dev/null
 port=$(field service/web '.spec.ports[0].nodePort')
 echo "== pods"
-answer k exec deploy/hello -- sh -c "for host in web.default.svc.cluster.local $(field pod/web '.status.podIPs[0].ip'):8080 \
+answer k exec deploy/hello -- sh -c "for host in web.default.svc.cluster.local added.default.svc.cluster.local $(field pod/web '.status.podIPs[0].ip'):8080 \
     [$(field pod/web '.status.podIPs[1].ip')]:8080 192.0.2.2 [2001:db8::2]; do wget -qO- http://\$host || exit; done"
 k exec web -- sh -c 'wget -qO- http://$KUBERNETES_SERVICE_HOST:443 2>&1' | grep -c 'wget: .*\(400\|reset\|response\)'
 echo "== published"
 for url in {192.0.2.1,[2001:db8::1]}:{$port,80,8081} 192.0.2.1:81; do answer from_outside "$url"; done | uniq -c | xargs
 echo "== closed"
-for url in 192.0.2.1:{6443,10250,8000} "$(field pod/web .status.podIP):8080" "$(field service/web .spec.clusterIP)"; do
+for url in 192.0.2.1:{6443,10250,8000} 10.32.0.7 "$(field pod/web .status.podIP):8080" "$(field service/web .spec.clusterIP)"; do
     out curl -s -m 1 -o /dev/null -w '%{time_connect}\n' "$url" &
 done | uniq -c | xargs
 for url in 192.0.2.1:8000 172.17.0.2; do k exec web -- /bin/busybox timeout 1 wget -qO- $url & done | grep -cx out

@@ -6,7 +6,7 @@ admin() { curl -sk --cert $D/data/pki/admin.crt --key $D/data/pki/admin.key -o /
 k run away --image=martlet.local/hello:1 --command -- sh -c 'while :; do busybox printf \
     "HTTP/1.0 302 Found\r\nLocation: http://127.0.0.1:10248/healthz\r\n\r\n" \
     | busybox nc -l -p 8080; done' >/dev/null
-echo "== places"; k get endpoints kubernetes -o jsonpath='{.subsets[0].addresses[0].ip}'; echo
+echo "== places"; kubectl 2>/dev/null get endpoints kubernetes -o jsonpath='{.subsets[0].addresses[0].ip}'; echo
 k get nodes -o jsonpath='{.items[0].status.addresses[0].address}'; echo
 echo "== pod"; pod=$(k get pods -l app=hello -o name | head -1)
 k exec $pod -- nslookup kubernetes.default.svc.cluster.local | grep -o '10.96.0.1$'

@@ -25,4 +25,16 @@ until_true prints 503 code healthz; code healthz; code livez
 echo "== deleted"
 flows() { conntrack -L -p udp 2>/dev/null | grep -c sport=7002; }
 ask 10.96.0.77 7; k delete service echo >/dev/null; until_true prints 0 flows; flows
+echo "== added range"
+ip route delete default
+k create -f - >/dev/null <<YAML
+---
+{apiVersion: networking.k8s.io/v1, kind: ServiceCIDR, metadata: {name: more}, spec: {cidrs: [10.32.0.0/24]}}
+---
+{apiVersion: v1, kind: Service, metadata: {name: echo}, spec: {clusterIP: 10.32.0.7, ports: [{port: 7, protocol: UDP}]}}
+YAML
+k wait servicecidr/more --for condition=Ready --timeout 2m >/dev/null; k delete servicecidr more --wait=false >/dev/null
+k wait servicecidr/more --for condition=Ready=False --timeout 2m >/dev/null; k get ip 10.32.0.7 --no-headers
+eventually ask 10.32.0.7 7
+k delete service echo >/dev/null; until_true prints '' ip route show 10.32.0.0/24 && k get servicecidrs -o name
 echo "== reset"; nft add table ip $table; $M reset $F >/dev/null; nft list ruleset

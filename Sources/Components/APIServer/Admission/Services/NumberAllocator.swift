@@ -10,9 +10,6 @@ struct NumberAllocator: Sendable {
     }
 
     private static let attemptsMax = 64
-    /// In a larger range, numbers beyond this count are allocated only on request or when all others are taken, because
-    /// the stored bitmap grows with the highest allocated number.
-    private static let commonCount = 1 << 16
 
     let store: any KeyValueStore
     /// The range's storage key: "/registry/ranges/serviceips".
@@ -26,7 +23,7 @@ struct NumberAllocator: Sendable {
 
     /// Allocates any free number.
     func allocate(isDryRun: Bool = false) async throws -> Int {
-        let span = UInt64(max(1, min(self.count, Self.commonCount) - self.reserved))
+        let span = UInt64(max(1, self.count - self.reserved))
         let start = self.reserved + Int(self.random() % span)
         return try await self.change(isDryRun: isDryRun) { bitmap in
             guard let index = bitmap.free(from: start) else { throw Failure.exhausted }
@@ -56,15 +53,19 @@ struct NumberAllocator: Sendable {
         }
     }
 
-    /// Repairs the stored range while allocations go on. A number that is allocated but not `held` may be about to be
-    /// used, so it is released only after several repairs have found it unused.
-    func repair(_ held: Set<Int>, _ leaked: inout LeakedNumbers) async throws {
-        let taken = try await self.change { $0.taken }
-        let lost = leaked.observe(taken: taken, held: held)
+    /// Marks `held` as allocated, and releases those of `lost` that are not among them.
+    func repair(_ held: Set<Int>, releasing lost: Set<Int>) async throws {
         try await self.change { bitmap in
             for index in lost { bitmap[index] = false }
             for index in held { bitmap[index] = true }
         }
+    }
+
+    /// Repairs the stored range while allocations go on. A number that is allocated but not `held` may be about to be
+    /// used, so it is released only after several repairs have found it unused.
+    func repair(_ held: Set<Int>, _ leaked: inout LeakedNumbers) async throws {
+        let taken = try await self.change { $0.taken }
+        try await self.repair(held, releasing: leaked.observe(taken: taken, held: held))
     }
 
     private func change<R>(isDryRun: Bool = false, _ body: (inout NumberBitmap) throws -> R) async throws -> R {

@@ -6,21 +6,29 @@ extension ServiceAllocation {
     /// Interval of the repair loop that compares allocations with Services; the same as in Kubernetes.
     private static let repairInterval = Duration.seconds(180)
 
-    /// Sets the allocations to exactly what Services hold. It runs before the first request is served.
+    /// Sets the bitmaps to what Services hold. It runs before the first request is served.
     func repair(from stored: StoredObjects) async throws {
         let held = try await self.held(stored)
-        for pool in self.pools { try await pool.allocator.repair(held.addresses[pool.range.family] ?? []) }
+        for pool in self.pools {
+            let indices = pool.range.indices(of: held.addresses)
+            if self.sharesStore {
+                // Another server may be about to store the holder of any other address than the API's own.
+                try await pool.allocator.repair(indices, releasing: [0])
+            } else {
+                try await pool.allocator.repair(indices)
+            }
+        }
         try await self.portAllocator.repair(held.ports)
     }
 
-    /// Periodically repairs the allocations from the Services, until the task is cancelled.
+    /// Periodically repairs the bitmaps from the Services, until the task is cancelled.
     func keepRepaired(from stored: StoredObjects, logger: Logger) async {
         var leaked = (addresses: self.pools.map { _ in LeakedNumbers() }, ports: LeakedNumbers())
         while (try? await stored.clock.sleep(for: Self.repairInterval)) != nil {
             do {
                 let held = try await self.held(stored)
                 for (place, pool) in self.pools.enumerated() {
-                    try await pool.allocator.repair(held.addresses[pool.range.family] ?? [], &leaked.addresses[place])
+                    try await pool.allocator.repair(pool.range.indices(of: held.addresses), &leaked.addresses[place])
                 }
                 try await self.portAllocator.repair(held.ports, &leaked.ports)
             } catch {
@@ -35,7 +43,7 @@ extension ServiceAllocation {
 
     private func held(_ stored: StoredObjects) async throws -> ServiceNumbers {
         try await stored.list(CoreV1.Service.self).map(self.numbers).reduce(into: ServiceNumbers()) { all, own in
-            for (family, indices) in own.addresses { all.addresses[family, default: []].formUnion(indices) }
+            all.addresses.formUnion(own.addresses)
             all.ports.formUnion(own.ports)
         }
     }

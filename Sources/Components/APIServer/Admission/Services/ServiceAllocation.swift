@@ -9,17 +9,14 @@ internal import Wire
 struct ServiceAllocation: AdmissionStep {
     static let none = "None"
 
-    /// The cluster IPs of one family.
-    struct Pool: Sendable {
-        let range: ClusterIPRange
-        let allocator: NumberAllocator
-    }
-
-    /// The pools of one or two IP families; the first is the default for a Service that names no family.
-    let pools: [Pool]
+    let addresses: ClusterIPAllocator
     /// The node port range.
     let ports: ClosedRange<Int>
     let portAllocator: NumberAllocator
+    /// True if other servers may allocate at the same time.
+    let sharesStore: Bool
+
+    var pools: [ClusterIPAllocator.Pool] { self.addresses.pools }
 
     func admit(_ attributes: inout AdmissionAttributes) async throws {
         guard attributes.operation != .delete, attributes.isOn(CoreV1.Service.self) else { return }
@@ -33,22 +30,18 @@ struct ServiceAllocation: AdmissionStep {
     }
 
     func undo(_ attributes: AdmissionAttributes) async {
-        await self.giveBack(attributes.serviceNumbers)
+        await self.giveBack(attributes.serviceNumbers, of: attributes.object)
     }
 
     func settle(_ attributes: AdmissionAttributes) async {
         guard let old = attributes.old(as: CoreV1.Service.self) else { return }
         let isGone = attributes.operation == .delete
         let held = isGone ? ServiceNumbers() : self.numbers(of: CoreV1.Service(underlying: attributes.object))
-        await self.giveBack(self.numbers(of: old).subtracting(held))
+        await self.giveBack(self.numbers(of: old).subtracting(held), of: old.underlying)
     }
 
     func numbers(of service: CoreV1.Service) -> ServiceNumbers {
-        var numbers = ServiceNumbers()
-        let addresses = service.spec.type == .externalName ? [] : [service.spec.clusterIP] + service.spec.clusterIPs
-        for pool in self.pools {
-            numbers.addresses[pool.range.family] = Set(addresses.compactMap(pool.range.index(of:)))
-        }
+        var numbers = ServiceNumbers(addresses: service.clusterAddresses)
         for port in service.spec.ports.map(\.nodePort) + [service.spec.healthCheckNodePort]
         where self.ports.contains(Int(port)) {
             numbers.ports.insert(Int(port) - self.ports.lowerBound)
@@ -78,50 +71,45 @@ struct ServiceAllocation: AdmissionStep {
         asked.spec.clusterIPs += service.spec.ipFamilies.dropFirst(service.spec.clusterIPs.count).map { _ in "" }
         service.spec.clusterIPs = asked.spec.clusterIPs
         for (place, family) in service.spec.ipFamilies.enumerated().dropFirst(heldCount) {
-            guard let pool = self.pool(of: family) else { continue }
-            let index = try await self.take(place, of: asked, from: pool, isDryRun: attributes.isDryRun)
-            if !attributes.isDryRun { attributes.serviceNumbers.addresses[pool.range.family] = [index] }
-            if asked.spec.clusterIPs[place].isEmpty { service.spec.clusterIPs[place] = pool.range.address(at: index) }
+            guard let family = self.pool(of: family)?.range.family else { continue }
+            let address = try await self.take(place, of: asked, in: family, isDryRun: attributes.isDryRun)
+            if !attributes.isDryRun { attributes.serviceNumbers.addresses.insert(address) }
+            if asked.spec.clusterIPs[place].isEmpty { service.spec.clusterIPs[place] = address.description }
         }
         service.spec.clusterIP = service.spec.clusterIPs[0]
     }
 
-    func pool(of family: CoreV1.IPFamily) -> Pool? { self.pools.first { $0.range.family.inService == family } }
+    func pool(of family: CoreV1.IPFamily) -> ClusterIPAllocator.Pool? {
+        self.pools.first { $0.range.family.inService == family }
+    }
 
     /// Allocates the address at index `place` of the Service's `clusterIPs`, or any free one if that entry is empty.
-    private func take(_ place: Int, of service: CoreV1.Service, from pool: Pool, isDryRun: Bool) async throws -> Int {
+    private func take(
+        _ place: Int,
+        of service: CoreV1.Service,
+        in family: IPFamily,
+        isDryRun: Bool
+    ) async throws -> IPAddress {
         let wanted = service.spec.clusterIPs[place]
-        func refuse(_ cause: String) -> StatusError {
-            let shown = BadValue.raw(GoSyntax.list(service.spec.clusterIPs))
-            return Self.invalid(
-                service,
-                .invalid("spec.clusterIPs", shown, "failed to allocate IP \(wanted): \(cause)")
-            )
-        }
         do {
-            if wanted.isEmpty { return try await pool.allocator.allocate(isDryRun: isDryRun) }
-            guard let index = pool.range.index(of: wanted) else {
-                throw refuse(
-                    "the provided IP (\(wanted)) is not in the valid range. "
-                        + "The range of valid IPs is \(pool.range.text)"
-                )
+            guard let address = IPAddress(wanted) else {
+                return try await self.addresses.allocate(in: family, to: service.metadata, isDryRun: isDryRun)
             }
-            try await pool.allocator.allocate(index, isDryRun: isDryRun)
-            return index
-        } catch NumberAllocator.Failure.exhausted {
-            throw StatusError.internalError("failed to allocate a serviceIP: range is full")
-        } catch NumberAllocator.Failure.taken {
-            throw refuse("provided IP is already allocated")
+            try await self.addresses.allocate(address, to: service.metadata, isDryRun: isDryRun)
+            return address
+        } catch let failure as ClusterIPAllocator.Failure {
+            let (name, cause) = (GoSyntax.quoted(service.metadata.name), failure.rawValue)
+            guard failure != .exhausted else {
+                throw StatusError.internalError("failed to allocate a serviceIP for Service \(name): \(cause)")
+            }
+            let detail = "failed to allocate IP \(wanted): \(cause)"
+            throw Self.invalid(service, .invalid("spec.clusterIPs", .list(service.spec.clusterIPs), detail))
         }
     }
 
     /// Releases the numbers. If that fails, the repair loop later finds them leaked.
-    private func giveBack(_ numbers: ServiceNumbers) async {
-        for pool in self.pools {
-            for index in numbers.addresses[pool.range.family]?.sorted() ?? [] {
-                try? await pool.allocator.release(index)
-            }
-        }
+    private func giveBack(_ numbers: ServiceNumbers, of service: Message) async {
+        for address in numbers.addresses { try? await self.addresses.release(address, of: service.objectMeta) }
         for index in numbers.ports.sorted() { try? await self.portAllocator.release(index) }
     }
 }

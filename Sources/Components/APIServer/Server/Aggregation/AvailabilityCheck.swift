@@ -60,9 +60,10 @@ struct AvailabilityCheck: Sendable {
                 message: "\(shown) is not listening on port \(number)"
             )
         }
-        let endpoints: CoreV1.Endpoints?
+        let endpoints: [(host: String, port: Int)]?
         do {
-            endpoints = try await self.stored.find(CoreV1.Endpoints.self, namespace: namespace, name: name)
+            endpoints = try await ServiceEndpoints(stored: self.stored)
+                .ready(namespace: namespace, name: name, port: port.name)
         } catch {
             return Outcome(
                 status: .unknown,
@@ -71,13 +72,11 @@ struct AvailabilityCheck: Sendable {
             )
         }
         guard let endpoints else {
-            return Outcome(status: .false, reason: "EndpointsNotFound", message: "cannot find endpoints for \(shown)")
+            let text = "cannot find endpointslices for \(shown)"
+            return Outcome(status: .false, reason: "EndpointsNotFound", message: text)
         }
-        let isServed = endpoints.subsets.contains { subset in
-            !subset.addresses.isEmpty && subset.ports.contains { $0.name == port.name }
-        }
-        guard !isServed else { return nil }
-        let text = "endpoints for \(shown) have no addresses with port name \(GoSyntax.quoted(port.name))"
+        guard endpoints.isEmpty else { return nil }
+        let text = "endpointslices for \(shown) have no addresses with port name \(GoSyntax.quoted(port.name))"
         return Outcome(status: .false, reason: "MissingEndpoints", message: text)
     }
 
@@ -92,14 +91,12 @@ struct AvailabilityCheck: Sendable {
 
     /// Requests the group version's discovery document. Returns the failure, or nil on success.
     private func failure(of service: APIService) async -> String? {
-        var peer: RemoteServers.Peer
+        let peer: RemoteServers.Peer
         do {
             peer = try await self.servers.peer(of: service, path: service.path)
         } catch {
             return "\(StatusResponse.status(of: error).message)"
         }
-        // As in Kubernetes, the certificate is not verified: this only checks that a server responds.
-        peer.trustsAnyone = true
         let url = "https://\(peer.url.endpoint)\(service.path)"
         do {
             let answer = try await self.servers.get(peer)

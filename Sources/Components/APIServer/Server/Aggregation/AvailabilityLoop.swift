@@ -58,6 +58,18 @@ struct AvailabilityLoop: Sendable {
                 watched.append(CacheChange(watchCache: watchCache, interest: .key(key), cursor: cursor))
             }
         }
+        guard let slices = stored.of(DiscoveryV1.EndpointSlice.self) else { return watched }
+        let watchCache = self.service.watchCaches.watchCache(for: slices)
+        let cursor = try await watchCache.currentRevision()
+        // A change of any slice of the namespace causes a check, so only Services without Endpoints are followed so.
+        for reference in references {
+            let (namespace, name) = (reference.namespace, reference.name)
+            guard try await stored.find(CoreV1.Endpoints.self, namespace: namespace, name: name) == nil else {
+                continue
+            }
+            let prefix = slices.codec.keys.range(namespace: namespace).start
+            watched.append(CacheChange(watchCache: watchCache, interest: .keys(prefix: prefix), cursor: cursor))
+        }
         return watched
     }
 

@@ -5,7 +5,7 @@ internal import Logs
 internal import Wire
 
 /// Creates and maintains the objects that every cluster has: namespaces, priority classes, roles, flow control objects
-/// and the Service `kubernetes`.
+/// and the ServiceCIDR and the Service `kubernetes`.
 struct ClusterBootstrap: Sendable {
     private static let namespaces = ["kube-system", "kube-public", "kube-node-lease", "default"]
 
@@ -31,6 +31,11 @@ struct ClusterBootstrap: Sendable {
         try await self.makeCommon()
         try await DefaultRoles(service: self.service).keep()
         try await FlowObjects(service: self.service).make()
+        do {
+            try await self.serviceCIDR.keep()
+        } catch is DefaultServiceCIDR.Mismatch {
+            // Only a running server lets anybody correct that, and its loop reports it.
+        }
         // This is safe only now: later it would free the allocations of Services that are being created.
         try await self.allocation.repair(from: self.service.stored)
         try await self.announcement?.keepEndpoints()
@@ -63,18 +68,24 @@ struct ClusterBootstrap: Sendable {
         }
     }
 
+    private var serviceCIDR: DefaultServiceCIDR {
+        DefaultServiceCIDR(service: self.service, cidrs: self.allocation.pools.map(\.range.cidr.description))
+    }
+
     private var ownSteps: [Step] {
         let (stored, caches) = (self.service.stored, self.service.watchCaches)
         let common = [
             stored.of(CoreV1.Namespace.self), stored.of(CoreV1.ConfigMap.self),
             stored.of(SchedulingV1.PriorityClass.self),
         ].compactMap(\.self)
+        let ranges = [stored.of(NetworkingV1.ServiceCIDR.self)].compactMap(\.self)
         let services = [stored.of(CoreV1.Service.self)].compactMap(\.self)
         let endpoints = [stored.of(CoreV1.Endpoints.self), stored.of(DiscoveryV1.EndpointSlice.self)].compactMap(\.self)
         let renewsLease = self.announcement?.leases != nil
         return [
             // Namespaces come first: nothing can be made in one that is missing.
             Step(generation: { caches.generation(of: common) }) { try await self.makeCommon() },
+            Step(generation: { caches.generation(of: ranges) }) { try await self.serviceCIDR.keep() },
             Step(generation: { caches.generation(of: services) }) { try await self.announcement?.keepService() },
             Step(generation: { renewsLease ? nil : caches.generation(of: endpoints) }) {
                 try await self.announcement?.keepEndpoints()

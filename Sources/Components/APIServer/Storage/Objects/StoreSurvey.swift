@@ -31,7 +31,7 @@ package struct StoreSurvey: Sendable {
     package private(set) var undecryptable: [Problem] = []
     /// The values that cannot be decoded. Each makes lists of its resource fail.
     package private(set) var undecodable: [Problem] = []
-    /// The objects with a field that Kubernetes 1.32 does not have, and which their next update drops.
+    /// The objects with a field that Kubernetes 1.36 does not have, and which their next update drops.
     package private(set) var partlyKnown: [Problem] = []
 
     /// The codecs of the built-in resources, by key prefix without `/registry/`.
@@ -125,6 +125,12 @@ package struct StoreSurvey: Sendable {
         let object = try codec.decode(stored)
         let name = codec.definition.groupResource.description
         self.counts[name, default: 0] += 1
+        // Since Kubernetes 1.34, the bitmaps are missing or out of date. Their keys are read before this one.
+        if let own = object.as(NetworkingV1.ServiceCIDR.self), own.metadata.name == NetworkingV1.ServiceCIDR.defaultName
+        {
+            self.ranges["serviceips"] = own.spec.cidrs.first
+            self.ranges["secondaryserviceips"] = own.spec.cidrs.dropFirst().first
+        }
         self.gates[name] = codec.definition.feature
         if object.schema == APIExtensionsV1.CustomResourceDefinition.schema {
             let spec = APIExtensionsV1.CustomResourceDefinition(underlying: object).spec

@@ -17,12 +17,32 @@ struct ServiceEndpoints: Sendable {
 
     /// One of the endpoints behind the port of that name.
     func choose(namespace: String, name: String, port: String) async throws -> (host: String, port: Int) {
-        let candidates = try await self.candidates(namespace: namespace, name: name, port: port)
-        guard let choice = candidates.randomElement() else { throw Self.missing(behind: name) }
-        return (host: choice.address.ip, port: choice.port)
+        let ready = try await self.ready(namespace: namespace, name: name, port: port)
+        guard let choice = ready?.randomElement() else { throw Self.missing(behind: name) }
+        return choice
     }
 
-    /// All endpoints behind the port of that name.
+    /// The ready endpoints behind the port of that name; nil if the Service has neither Endpoints nor EndpointSlices.
+    /// The Endpoints say the same as the slices where there are both, and are found without a search.
+    func ready(namespace: String, name: String, port: String) async throws -> [(host: String, port: Int)]? {
+        var listed: [(host: String, port: Int)]?
+        do {
+            listed = try await self.candidates(namespace: namespace, name: name, port: port).map { ($0.ip, $1) }
+            if listed?.isEmpty == false { return listed }
+        } catch let error as StatusError where error.reason == .notFound {
+            // Its slices may be written by hand.
+        }
+        let slices = try await self.stored.list(DiscoveryV1.EndpointSlice.self, namespace: namespace)
+            .filter { $0.metadata.labels[DiscoveryV1.EndpointSlice.serviceNameLabel] == name }
+        guard !slices.isEmpty else { return listed }
+        return slices.filter { $0.addressType != .fqdn }.flatMap { slice -> [(host: String, port: Int)] in
+            guard let number = slice.ports.first(where: { ($0.name ?? "") == port })?.port else { return [] }
+            let hosts = slice.endpoints.filter { $0.conditions.ready != false }.compactMap(\.addresses.first)
+            return hosts.map { ($0, Int(number)) }
+        }
+    }
+
+    /// All endpoints behind the port of that name in the Service's Endpoints.
     func candidates(
         namespace: String,
         name: String,

@@ -7,12 +7,13 @@ enum EndpointRules {
     private static let endpointsMax = 1000
     private static let portsMax = 20_000
     private static let addressesMax = 100
+    private static let hintsMax = 8
 
     static func register(_ table: inout ValidationRules.Registration) {
         table.always(DiscoveryV1.EndpointSlice.self) { slice in
             var errors = Check.oneOf(slice.addressType, supported: [.fqdn, .ipv4, .ipv6], at: "addressType")
-            errors += Self.errors(in: slice.endpoints, type: slice.addressType, at: "endpoints")
-            return errors + Self.errors(slice.ports, "ports")
+            errors += Self.errors(slice.ports, "ports")
+            return errors + Self.errors(in: slice.endpoints, type: slice.addressType, at: "endpoints")
         }
         table.always(CoreV1.Endpoints.self) { endpoints in
             endpoints.subsets.enumerated().flatMap { index, subset in
@@ -36,28 +37,44 @@ enum EndpointRules {
                 return [.tooMany(place, count: endpoint.addresses.count, max: Self.addressesMax)]
             }
             return endpoint.addresses.enumerated().flatMap { addressIndex, address in
-                Self.errors(in: address, type: type, at: place.index(addressIndex))
+                Self.errors(in: address, type: type, at: addressIndex, of: place)
             } + Self.nameErrors(endpoint, path.index(index))
         }
     }
 
     private static func nameErrors(_ endpoint: DiscoveryV1.Endpoint, _ path: FieldPath) -> [FieldError] {
-        let zones = (endpoint.hints?.forZones ?? []).enumerated().map { index, zone in
-            (value: zone.name, path: path.child("hints.forZones").index(index).child("name"))
-        }
-        return Check.name(ifSet: endpoint.nodeName, path.child("nodeName"), NameRules.dnsSubdomain)
-            + Check.name(ifSet: endpoint.hostname, path.child("hostname"), NameRules.dnsLabel)
-            + Check.unique(zones) + zones.flatMap { Check.name($0.value, at: $0.path, rule: NameRules.labelValue) }
+        var errors = Check.name(ifSet: endpoint.nodeName, path.child("nodeName"), NameRules.dnsSubdomain)
+        errors += Check.name(ifSet: endpoint.hostname, path.child("hostname"), NameRules.dnsLabel)
+        guard let hints = endpoint.hints else { return errors }
+        let (zones, nodes) = (hints.forZones.map(\.name), hints.forNodes.map(\.name))
+        errors += Self.hintErrors(zones, at: path.child("hints.forZones"), rule: NameRules.labelValue)
+        return errors + Self.hintErrors(nodes, at: path.child("hints.forNodes"), rule: NameRules.dnsSubdomain)
     }
 
-    private static func errors(in address: String, type: DiscoveryV1.AddressType, at path: FieldPath) -> [FieldError] {
+    private static func hintErrors(_ names: [String], at path: FieldPath, rule: (String) -> [String]) -> [FieldError] {
+        guard names.count <= Self.hintsMax else { return Check.count(names, max: Self.hintsMax, path) }
+        let hints = names.enumerated().map { (value: $1, path: path.index($0).child("name")) }
+        return Check.unique(hints) + hints.flatMap { Check.name($0.value, at: $0.path, rule: rule) }
+    }
+
+    private static func errors(
+        in address: String,
+        type: DiscoveryV1.AddressType,
+        at index: Int,
+        of list: FieldPath
+    ) -> [FieldError] {
+        let path = list.index(index)
         switch type {
         case .ipv4, .ipv6:
-            (IPAddress(address)?.isIPv4 == (type == .ipv4)
-                ? [] : [.invalid(path, address, "must be a valid \(type) address")])
-                + Check.nonSpecialAddress(address, path)
-        case .fqdn: Check.name(address, at: path, rule: NameRules.dnsSubdomain)
-        default: []
+            var errors = type == .ipv4 ? Check.ipAddress(address, path) : Check.canonicalAddress(address, path)
+            guard let family = AddressText(address: address)?.address.family else { return errors }
+            if errors.isEmpty, family.addressType != type {
+                errors.append(.invalid(list, address, "must be an \(type) address"))
+            }
+            // The error about an ambiguous form may be excused, and must not hide this one.
+            return errors + Check.nonSpecialAddress(address, path)
+        case .fqdn: return Check.name(address, at: path, rule: NameRules.dnsSubdomain)
+        default: return []
         }
     }
 

@@ -30,7 +30,7 @@ enum IngressClassRules {
             let place = path.child(field)
             errors +=
                 value.isEmpty
-                ? [.required(place, "\(field) is required")] : Check.name(value, at: place, rule: NameRules.pathSegment)
+                ? [.required(place)] : Check.name(value, at: place, rule: NameRules.pathSegment)
         }
         let place = path.child("namespace")
         switch (parameters.scope, parameters.namespace) {

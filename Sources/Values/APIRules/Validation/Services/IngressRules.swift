@@ -26,7 +26,7 @@ enum IngressRules {
         var errors: [FieldError] = []
         if spec.rules.isEmpty, spec.defaultBackend == nil {
             let detail = "either `defaultBackend` or `rules` must be specified"
-            errors.append(.invalid(path, .raw("[]networking.IngressRule(nil)"), detail))
+            errors.append(.invalid(path, .null, detail))
         }
         if let backend = spec.defaultBackend { errors += Self.errors(backend, path.child("defaultBackend")) }
         for (index, rule) in spec.rules.enumerated() {
@@ -93,7 +93,7 @@ enum IngressRules {
         }
         let place = path.child("service")
         if service.name.isEmpty { return [.required(place.child("name"))] }
-        var errors = Check.name(service.name, at: place.child("name"), rule: NameRules.dns1035Label)
+        var errors = Check.name(service.name, at: place.child("name"), rule: NameRules.dnsLabel)
         let port = service.port
         if !port.name.isEmpty, port.number != 0 {
             errors.append(.invalid(path, "", "cannot set both port name & port number"))

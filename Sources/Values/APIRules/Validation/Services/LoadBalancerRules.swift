@@ -6,15 +6,7 @@ internal import Wire
 enum LoadBalancerRules {
     /// The legacy annotation for `loadBalancerSourceRanges`.
     private static let sourceRanges = "service.beta.kubernetes.io/load-balancer-source-ranges"
-    private static let kubeletPort: Int32 = 10250
     private static let onlyForBalancers = "may only be used when `type` is 'LoadBalancer'"
-
-    static func portErrors(_ ports: [CoreV1.ServicePort], _ path: FieldPath) -> [FieldError] {
-        ports.enumerated().filter { $1.port == Self.kubeletPort }.map { index, port in
-            let detail = "may not expose port \(port.port) externally since it is used by kubelet"
-            return .invalid(path.index(index), .integer(port.port), detail)
-        }
-    }
 
     static func errors(_ service: CoreV1.Service, _ path: FieldPath) -> [FieldError] {
         let spec = service.spec

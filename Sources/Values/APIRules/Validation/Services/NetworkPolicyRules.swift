@@ -30,7 +30,7 @@ enum NetworkPolicyRules {
         }
         let place = path.child("policyTypes")
         guard spec.policyTypes.count <= Self.types.count else {
-            let shown = BadValue.raw(GoSyntax.list(spec.policyTypes, of: "networking.PolicyType"))
+            let shown = BadValue.list(spec.policyTypes)
             return errors + [.invalid(place, shown, "may not specify more than two policyTypes")]
         }
         for (index, type) in spec.policyTypes.enumerated() where !Self.types.contains(type) {
@@ -90,15 +90,12 @@ enum NetworkPolicyRules {
 
     private static func errors(_ block: NetworkingV1.IPBlock, _ path: FieldPath) -> [FieldError] {
         guard !block.cidr.isEmpty else { return [.required(path.child("cidr"))] }
-        guard let whole = CIDR(block.cidr) else {
-            return [.invalid(path.child("cidr"), block.cidr, Check.noNetwork)]
-        }
-        var errors: [FieldError] = []
+        var errors = Check.network(block.cidr, path.child("cidr"))
+        guard let whole = AddressText(range: block.cidr)?.range else { return errors }
         for (index, text) in block.except.enumerated() {
             let place = path.child("except").index(index)
-            guard let part = CIDR(text) else {
-                return errors + [.invalid(place, text, Check.noNetwork)]
-            }
+            errors += Check.network(text, place)
+            guard let part = AddressText(range: text)?.range else { continue }
             let isInside = part.prefixLength > whole.prefixLength && whole.contains(part)
             if !isInside { errors.append(.invalid(place, text, "must be a strict subset of `cidr`")) }
         }

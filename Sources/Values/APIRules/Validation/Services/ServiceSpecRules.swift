@@ -30,7 +30,6 @@ enum ServiceSpecRules {
         switch spec.type {
         case .externalName: errors += Self.externalNameErrors(spec, path)
         case .loadBalancer, .nodePort:
-            if spec.type == .loadBalancer { errors += LoadBalancerRules.portErrors(spec.ports, path.child("ports")) }
             if spec.isHeadless {
                 let detail = "may not be set to 'None' for \(spec.type) services"
                 errors.append(.invalid(path.child("clusterIPs").index(0), "None", detail))
@@ -43,8 +42,8 @@ enum ServiceSpecRules {
         errors += ServiceAddressRules.errors(spec, path)
         for (index, address) in spec.externalIPs.enumerated() {
             let place = path.child("externalIPs").index(index)
-            let invalid = Check.ipAddress(address, place)
-            errors += invalid.isEmpty ? Check.nonSpecialAddress(address, place) : invalid
+            errors += Check.ipAddress(address, place)
+            if AddressText(address: address) != nil { errors += Check.nonSpecialAddress(address, place) }
         }
         errors += Check.oneOf(spec.type, supported: Self.types, at: path.child("type"))
         errors += ServicePortRules.nodePortErrors(spec, path.child("ports"))
@@ -103,10 +102,8 @@ enum ServiceSpecRules {
         if let policy = spec.internalTrafficPolicy, !policies.contains(policy) {
             errors.append(.notSupported(path.child("internalTrafficPolicy"), policy, policies))
         }
-        if let distribution = spec.trafficDistribution, distribution != "PreferClose" {
-            errors.append(.notSupported(path.child("trafficDistribution"), distribution, ["PreferClose"]))
-        }
-        return errors
+        let distributions: [String] = ["PreferClose", "PreferSameZone", "PreferSameNode"]
+        return errors + Check.oneOf(ifSet: spec.trafficDistribution, distributions, path.child("trafficDistribution"))
     }
 }
 

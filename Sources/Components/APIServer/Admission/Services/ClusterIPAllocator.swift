@@ -1,0 +1,153 @@
+internal import Core
+internal import KubernetesAPI
+internal import Store
+internal import Wire
+
+/// Allocates cluster IPs from the ranges of all ServiceCIDRs (KEP-1880). A Service has an address once the IPAddress
+/// of that name is stored, which only one of several servers can do.
+///
+/// Servers of Kubernetes 1.32 know only the default ranges, and record their addresses only in a bitmap. They may run
+/// beside this one, and after it. So such an address is taken in the bitmap first, and released there last.
+struct ClusterIPAllocator: Sendable {
+    /// The reason why there is no address, in the words of the API.
+    enum Failure: String, Error {
+        case taken = "provided IP is already allocated"
+        case outside = "the provided network does not match the current range"
+        case exhausted = "range is full"
+    }
+
+    /// The default range of one IP family, with its bitmap.
+    struct Pool: Sendable {
+        let range: ClusterIPRange
+        let allocator: NumberAllocator
+    }
+
+    /// The number of random addresses that are tried before a range is searched.
+    private static let guessesMax = 4
+    /// Guesses stay below this index, because a stored bitmap grows with its highest number.
+    private static let commonCount = 1 << 16
+
+    /// The pools of one or two IP families; the first is the default for a Service that names no family.
+    let pools: [Pool]
+    let stored: StoredObjects
+    /// The storage of IPAddresses.
+    let records: ResourceStorage
+    let random: @Sendable () -> UInt64
+    let makeUID: @Sendable () -> String
+
+    /// Allocates a specific address. Throws `Failure` if it cannot be had.
+    func allocate(_ address: IPAddress, to service: MetaV1.ObjectMeta, isDryRun: Bool) async throws {
+        guard try await self.openRanges().contains(where: { $0.offers(clusterIP: address) }) else {
+            throw Failure.outside
+        }
+        guard try await self.take(address, for: service, isDryRun: isDryRun) else { throw Failure.taken }
+    }
+
+    /// Allocates any free address. The lowest ones of a range, which users choose from, are given last (KEP-3070).
+    func allocate(in family: IPFamily, to service: MetaV1.ObjectMeta, isDryRun: Bool) async throws -> IPAddress {
+        for range in try await self.openRanges() where range.family == family {
+            let count = 1 << min(range.hostBits, 32)
+            let start = count <= 16 ? 0 : 1 + min(max(16, count / 16), 256)
+            let span = UInt64(min(count, Self.commonCount) - start)
+            var known: Set<[UInt8]> = []
+            for step in -Self.guessesMax..<count {
+                if step == 0 { known = try await self.recordedKeys() }
+                let index = step < 0 ? start + Int(self.random() % span) : (start + step) % count
+                guard let address = range.address(at: index), range.offers(clusterIP: address),
+                    !known.contains(self.key(of: address.description))
+                else { continue }
+                if try await self.take(address, for: service, isDryRun: isDryRun) { return address }
+            }
+        }
+        throw Failure.exhausted
+    }
+
+    /// Releases an address, unless another Service has it too.
+    func release(_ address: IPAddress, of service: MetaV1.ObjectMeta) async throws {
+        let (key, bit) = (self.key(of: address.description), self.bit(of: address))
+        if let value = try await self.stored.store.get(key).value {
+            let record = NetworkingV1.IPAddress(underlying: try self.records.codec.decode(value))
+            if record.spec != NetworkingV1.IPAddress(clusterIP: address, of: service).spec {
+                guard bit != nil, try await self.isAbandoned(value, address) else { return }
+            }
+            _ = try await self.stored.store.delete(key, expectedModRevision: value.modRevision)
+        }
+        if let (bitmap, index) = bit { try await bitmap.release(index) }
+    }
+
+    /// Stores an IPAddress in place of the one with a revision, which is 0 for none. Returns false on a conflict.
+    func put(_ record: NetworkingV1.IPAddress, replacing revision: Int64) async throws -> Bool {
+        var record = record
+        record.metadata.uid = self.makeUID()
+        record.metadata.creationTimestamp = MetaV1.Time(self.stored.clock.now())
+        let (key, bytes) = (self.key(of: record.metadata.name), try self.records.codec.encode(record.underlying))
+        guard case .stored = try await self.stored.store.put(key, bytes, expectedModRevision: revision) else {
+            return false
+        }
+        return true
+    }
+
+    func key(of name: String) -> [UInt8] { self.records.codec.keys.key(namespace: "", name: name) }
+
+    /// Returns false if somebody else has the address.
+    private func take(_ address: IPAddress, for service: MetaV1.ObjectMeta, isDryRun: Bool) async throws -> Bool {
+        let bit = self.bit(of: address)
+        let present = try await self.stored.store.get(self.key(of: address.description)).value
+        // An older server that deletes a Service frees the bit, but leaves the IPAddress.
+        if let present {
+            guard bit != nil, try await self.isAbandoned(present, address) else { return false }
+        }
+        do {
+            if let (bitmap, index) = bit { try await bitmap.allocate(index, isDryRun: isDryRun) }
+        } catch NumberAllocator.Failure.taken {
+            return false
+        }
+        if isDryRun { return true }
+        let record = NetworkingV1.IPAddress(clusterIP: address, of: service)
+        do {
+            if let present, try await self.put(record, replacing: present.modRevision) { return true }
+            // After a conflict the address has another holder, so its bit stays.
+            return try await self.put(record, replacing: 0)
+        } catch {
+            try? await self.release(address, of: service)
+            throw error
+        }
+    }
+
+    /// True if the IPAddress was made for a Service that does not have the address.
+    private func isAbandoned(_ value: StoredValue, _ address: IPAddress) async throws -> Bool {
+        let record = NetworkingV1.IPAddress(underlying: try self.records.codec.decode(value))
+        guard record.isClusterIP, let parent = record.spec.parentRef else { return false }
+        let holder = try await self.stored.find(CoreV1.Service.self, namespace: parent.namespace, name: parent.name)
+        return holder?.clusterAddresses.contains(address) != true
+    }
+
+    private func bit(of address: IPAddress) -> (bitmap: NumberAllocator, index: Int)? {
+        guard let pool = self.pools.first(where: { $0.range.family == address.family }) else { return nil }
+        return pool.range.index(of: address.description).map { (pool.allocator, $0) }
+    }
+
+    /// The ranges that give out addresses. The default ones come first, since every version can serve them.
+    private func openRanges() async throws -> [CIDR] {
+        let open = try await self.stored.list(NetworkingV1.ServiceCIDR.self)
+            .filter { $0.metadata.deletionTimestamp == nil && ($0.readiness?.status ?? .true) == .true }
+            .flatMap(\.ranges)
+        let defaults = self.pools.map(\.range.cidr)
+        return defaults.filter { open.contains($0) } + open.filter { !defaults.contains($0) }
+    }
+
+    private func recordedKeys() async throws -> Set<[UInt8]> {
+        let all = self.records.codec.keys.range(namespace: nil)
+        var keys: Set<[UInt8]> = []
+        _ = try await self.stored.store.visit(start: all.start, end: all.end) { keys.insert($0.key) }
+        return keys
+    }
+}
+
+extension CoreV1.Service {
+    /// The cluster IPs; none for a headless Service.
+    var clusterAddresses: Set<IPAddress> {
+        guard self.spec.type != .externalName else { return [] }
+        return Set(([self.spec.clusterIP] + self.spec.clusterIPs).compactMap { IPAddress($0) })
+    }
+}
