@@ -1,3 +1,4 @@
+import ControllerRuntime
 import Controllers
 import Core
 import KubernetesAPI
@@ -44,6 +45,19 @@ struct GarbageCollectorTests {
         simulation.delete(CoreV1.ConfigMap.resource, self.key("a"))
         simulation.settle()
         #expect(self.names(simulation) == ["other"])
+    }
+
+    @Test func onlyTheVersionThatLostItsOwnerIsDeleted() throws {
+        var simulation = Simulation([GarbageCollector()])
+        try self.make(&simulation, "a")
+        try self.make(&simulation, "b", owners: ["a"])
+        simulation.delete(CoreV1.ConfigMap.resource, self.key("a"))
+        let seen = try #require(simulation.world.get(CoreV1.ConfigMap.self, self.key("b"))).metadata.resourceVersion
+        var actions: [Write.Action] = []
+        while simulation.step(inspect: { result, _ in actions += result.writes.map(\.action) }) {}
+        var versions: [String?] = []
+        for case .delete(_, _, let options) in actions { versions.append(options.resourceVersion) }
+        #expect(versions == [seen])
     }
 
     @Test func oneOwnerIsEnough() throws {

@@ -155,7 +155,8 @@ package struct GarbageCollector: Controller {
         let mayCloseCircle = dependents.contains { dependent in
             dependent.metadata.isDeleting && dependent.metadata.finalizers.contains(Self.foreground)
         }
-        return checks + (mayCloseCircle ? [Self.unblocked(node)] : []) + [Self.delete(node, .foreground)]
+        guard mayCloseCircle else { return checks + [Self.delete(node, .foreground)] }
+        return checks + [Self.unblocked(node), Self.delete(node, .foreground, isPatched: true)]
     }
 
     /// Carries out foreground deletion: deletes the blocking dependents, and then removes the owner's finalizer.
@@ -204,8 +205,15 @@ package struct GarbageCollector: Controller {
         return .patchFinalizers(rest, of: node.metadata, in: node.key.resource)
     }
 
-    private static func delete(_ node: OwnerGraph.Node, _ propagation: MetaV1.DeletionPropagation) -> Write {
-        let options = DeleteOptions(propagation: propagation, uid: node.metadata.uid)
+    /// Deletes an object only in the version that was seen, since a later one may have been orphaned or adopted.
+    /// - Parameter isPatched: true if the write before this one has checked the version, and changed it.
+    private static func delete(
+        _ node: OwnerGraph.Node,
+        _ propagation: MetaV1.DeletionPropagation,
+        isPatched: Bool = false
+    ) -> Write {
+        var options = DeleteOptions(propagation: propagation, uid: node.metadata.uid)
+        if !isPatched { options.resourceVersion = node.metadata.resourceVersion }
         return Write(.delete(node.key.resource, node.key.object, options)).tolerating(.notFound)
     }
 }
