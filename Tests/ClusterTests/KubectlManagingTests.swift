@@ -73,10 +73,10 @@ struct KubectlManagingTests {
             secret/key created
             """,
             "delete": """
-            deployment.apps "web" deleted
-            pod "one" force deleted
-            job.batch "again" deleted
-            job.batch "now" deleted
+            deployment.apps "web" deleted from default namespace
+            pod "one" force deleted from default namespace
+            job.batch "again" deleted from default namespace
+            job.batch "now" deleted from default namespace
             No resources found
             1
             """,

@@ -29,7 +29,10 @@ struct KubectlTests {
         #expect(output["label"] == "pod/reader labeled\npod/reader")
         #expect(output["refused"]?.contains(#"volumeMounts[0].name: Not found: "absent""#) == true)
         #expect(output["back-off"] == "CrashLoopBackOff", "\(output["back-off"] ?? "")")
-        #expect(output["delete"] == "deployment.apps \"hello\" deleted\nNo resources found in default namespace.")
+        #expect(
+            output["delete"]
+                == "deployment.apps \"hello\" deleted from default namespace\nNo resources found in default namespace."
+        )
     }
 
     @Test(.isolatedMachine, .needs("/usr/bin/etcdctl")) func storeSpeaksEtcd() throws {

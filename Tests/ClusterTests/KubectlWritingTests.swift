@@ -10,7 +10,7 @@ struct KubectlWritingTests {
         let expected = [
             "diff": "status 0\n-  replicas: 1\n+  replicas: 2\n1",
             "replace": """
-            deployment.apps "web" deleted
+            deployment.apps "web" deleted from default namespace
             deployment.apps/web replaced
             another uid
             deployment.apps/web replaced
@@ -33,7 +33,7 @@ struct KubectlWritingTests {
             error: timed out waiting for the condition on deployments/web
             configmap/late created
             configmap/late labeled
-            configmap "late" deleted
+            configmap "late" deleted from default namespace
                     "a": "b"
                 "kind": "ConfigMap",
             ADDED      late
@@ -61,7 +61,7 @@ struct KubectlWritingTests {
               name: x-web
                     name: c
             deployment.apps/x-web created
-            deployment.apps "x-web" deleted
+            deployment.apps "x-web" deleted from default namespace
             """,
             "certificate": """
             certificatesigningrequest.certificates.k8s.io/bob created

@@ -38,7 +38,7 @@ struct MctlStreamTests {
         let attach = """
             If you don't see a command prompt, try pressing enter.
             got typed
-            Session ended, resume using 'mctl attach two -c a -i -t' command when the pod is running
+            Session ended, resume using 'mctl attach two -c a -n default -i -t' command
             status 0
             as before
             """

@@ -15,6 +15,7 @@ struct MctlWhyTests {
                 "wrong causes": "",
                 "healthy": "Nothing is wrong with 2 objects.\n0",
                 "autoscaler": "horizontalpodautoscaler/lost: its condition AbleToScale is False",
+                "devices": "NoFreeDevices",
                 "former warning": "Nothing is wrong with ingress/late.",
                 "chain": """
                 ingress/chain: a backend does not answer

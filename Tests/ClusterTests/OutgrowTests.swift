@@ -27,6 +27,9 @@ struct OutgrowTests {
         let stored = Int(output["stored"] ?? "") ?? 0
         #expect(stored >= created && stored <= 120, "\(output["stored"] ?? "")")
         #expect(output["watched"] == "\(stored)", "\(output["watched"] ?? "")")
-        #expect(output["reads"] == "configmap/c7\nconfigmap \"c7\" deleted", "\(output["reads"] ?? "")")
+        #expect(
+            output["reads"] == "configmap/c7\nconfigmap \"c7\" deleted from default namespace",
+            "\(output["reads"] ?? "")"
+        )
     }
 }

@@ -83,7 +83,10 @@ struct CommandTests {
     @Test func deleteGoesOnAfterWhatIsMissing() async throws {
         for name in ["a", "b"] { self.server.add("/api/v1", "configmaps/\(name)", self.map(name, uid: name)) }
         let message = try await self.run(DeleteCommand.self, "cm", "a", "x", "b", "y")
-        #expect(self.server.output == "configmap \"a\" deleted\nconfigmap \"b\" deleted\n")
+        #expect(
+            self.server.output
+                == "configmap \"a\" deleted from default namespace\nconfigmap \"b\" deleted from default namespace\n"
+        )
         #expect(
             message == """
                 Error from server (NotFound): configmaps "x" not found
@@ -117,6 +120,46 @@ struct CommandTests {
         #expect(
             try await self.run(LabelCommand.self, "widget", "one") == "error: at least one label update is required"
         )
+    }
+
+    @Test func aLabelThatReplacesAnotherModifies() async throws {
+        self.server.add("/api/v1", "configmaps/a", self.map("a"))
+        _ = try await self.run(LabelCommand.self, "cm", "a", "b=c")
+        _ = try await self.run(LabelCommand.self, "cm", "a", "b-", "d=e")
+        #expect(self.server.output == "configmap/a labeled\nconfigmap/a modified\n")
+    }
+
+    @Test func waitNeedsAllOfItsConditions() async throws {
+        self.server.add("/api/v1", "configmaps/a", self.map("a"))
+        let message = try await self.run(WaitCommand.self, "cm/a", "--for=create", "--for=condition=A", "--timeout=0")
+        #expect(self.server.output == "configmap/a condition met\n")
+        #expect(message == "error: condition not met for configmaps/a")
+    }
+
+    @Test func severalObjectsAreDescribedWithoutEvents() async throws {
+        for name in ["a", "b"] { self.server.add("/api/v1", "configmaps/\(name)", self.map(name)) }
+        #expect(try await self.run(DescribeCommand.self, "cm") == "")
+        #expect(self.server.requests.count == 1 && !self.server.output.contains("Events"))
+    }
+
+    @Test func aDryRunOnTheClientShowsTheMergedObject() async throws {
+        self.server.add("/api/v1", "configmaps/a", self.map("a", uid: "u"))
+        try await self.withFile("apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndata: {k: v}\n") { path in
+            let format = "jsonpath={.metadata.uid} {.data.k}"
+            _ = try await self.run(ApplyCommand.self, "-f", path, "--dry-run=client", "-o", format)
+            #expect(self.server.output == "u v" && self.server.requests.count == 1)
+        }
+    }
+
+    @Test(arguments: ["Infeasible", "Deferred"])
+    func aReadyPodIsUnwellWhileItsResizeIsPending(reason: String) async throws {
+        let pending: JSONValue = ["type": "PodResizePending", "status": "True", "reason": .string(reason)]
+        var pod: JSONValue = ["apiVersion": "v1", "kind": "Pod", "metadata": ["name": "a"]]
+        pod[at: "status.conditions"] = [["type": "Ready", "status": "True"], pending]
+        let investigation = Investigation(evidence: try await Evidence(self.server.session, probes: false))
+        let cause = await investigation.cause(of: try Manifest(pod, source: "", .builtIn))
+        #expect(cause?.reason == "Resize\(reason)")
+        #expect(cause?.fix == ["edit", "pod/a", "--subresource=resize"])
     }
 
     @Test func saysWhereNothingIsFound() async throws {

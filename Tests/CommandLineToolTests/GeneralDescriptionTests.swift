@@ -8,7 +8,7 @@ struct GeneralDescriptionTests {
     @Test(arguments: [
         ("creationTimestamp", "Creation Timestamp"), ("uid", "UID"), ("apiVersion", "API Version"),
         ("listKind", "List Kind"), ("openAPIV3Schema", "openAPIV3Schema"), ("hostIP", "Host IP"),
-        ("HTTPGet", "HTTP Get"), ("$patch", "$patch"), ("a-b", "A - B"), ("", ""),
+        ("HTTPGet", "HTTPGet"), ("podCIDRs", "Pod CIDRs"), ("$patch", "$patch"), ("a-b", "A - B"), ("", ""),
     ])
     func titlesAreMadeOfFieldNames(field: String, title: String) {
         #expect(GeneralDescription.title(field) == title)

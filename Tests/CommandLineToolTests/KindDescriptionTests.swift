@@ -108,21 +108,27 @@ struct KindDescriptionTests {
             secrets: [{name: secx}, {name: nope}]
             """
         )
-        let secrets = [CoreV1.Secret { $0.metadata.name = "secx" }]
+        var out = Description()
+        out.write(account)
         #expect(
-            ServiceAccountDescription(account: account, secrets: secrets).text([]) == """
+            out.formatted == """
                 Name:                sax
                 Namespace:           default
                 Labels:              <none>
                 Annotations:         <none>
-                Image pull secrets:  pull (not found)
-                Mountable secrets:   secx
-                                     nope (not found)
-                Tokens:              <none>
-                Events:              <none>
+                Image pull secrets:  pull
 
                 """
         )
+    }
+
+    @Test func aNodeShowsItsDevicesAndThePodsOwnResources() throws {
+        let slice: ResourceV1.ResourceSlice = try self.read("spec: {driver: d.io, pool: {name: p}, devices: [{}, {}]}")
+        let pod: CoreV1.Pod = try self.read("spec: {resources: {requests: {cpu: 300m}}, containers: [{name: c}]}")
+        let now = Instant(nanosecondsSinceEpoch: 0)
+        let text = NodeDescription(node: CoreV1.Node(), pods: [pod], now: now, slices: [slice, slice]).text(nil)
+        #expect(text.contains("  d.io    p     2       4\n") && text.contains("300m (0%)"))
+        #expect(PodDescription(pod: pod).text(nil).contains("Resources:\n  Requests:\n    cpu:  300m\n"))
     }
 
     @Test func namespace() throws {
@@ -321,6 +327,7 @@ struct KindDescriptionTests {
         #expect(
             DaemonSetDescription(set: set, pods: self.pods("Failed")).text([]) == """
                 Name:           ds
+                Namespace:      default
                 Selector:       a=x
                 Node-Selector:  <none>
                 Labels:         <none>
@@ -402,6 +409,7 @@ struct KindDescriptionTests {
                 Schedule:                      */5 * * * *
                 Concurrency Policy:            Allow
                 Suspend:                       True
+                Time Zone:                     <unset>
                 Successful Job History Limit:  5
                 Failed Job History Limit:      1
                 Starting Deadline Seconds:     60s

@@ -1,12 +1,13 @@
 #!/bin/bash
 # Puts the kubectl that tests use at DESTINATION. It comes from conda-forge where micromamba is installed, since such
 # machines often reach nothing but package mirrors, and otherwise from the Kubernetes project's own downloads.
+# It is the newest version that conda-forge has, which may be older than the one that Martlet implements.
 # Usage: obtain-kubectl.sh DESTINATION. KUBECTL=path copies that program instead, for a machine that reaches neither.
 set -euo pipefail
-destination=$1 version=1.32.3
+destination=$1 version=1.34.3
 declare -A checksums=(
-    [amd64]=ab209d0c5134b61486a0486585604a616a5bb2fc07df46d304b3c95817b2d79f
-    [arm64]=6c2c91e760efbf3fa111a5f0b99ba8975fb1c58bb3974eca88b6134bcf3717e2
+    [amd64]=ab60ca5f0fd60c1eb81b52909e67060e3ba0bd27e55a8ac147cbc2172ff14212
+    [arm64]=46913a7aa0327f6cc2e1cc2775d53c4a2af5e52f7fd8dacbfbfd098e757f19e9
 )
 scratch=$(mktemp -d)
 trap 'rm -rf "$scratch"' EXIT

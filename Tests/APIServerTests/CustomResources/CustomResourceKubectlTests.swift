@@ -32,7 +32,7 @@ struct CustomResourceKubectlTests {
                 let explained = try await kubectl("explain ct.spec.replicas")
                 #expect(explained.contains("How many run.") && explained.contains("<integer>"))
                 let deleted = try await kubectl("delete ct a")
-                #expect(deleted == "crontab.stable.example.com \"a\" deleted\n")
+                #expect(deleted == "crontab.stable.example.com \"a\" deleted from default namespace\n")
                 let gone = try await kubectl("delete crd crontabs.stable.example.com")
                 #expect(gone.hasSuffix("\"crontabs.stable.example.com\" deleted\n"))
             }

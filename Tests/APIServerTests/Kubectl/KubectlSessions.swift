@@ -68,7 +68,6 @@ enum KubectlSessions {
         apiVersion: v1
         kind: ConfigMap
         metadata:
-          creationTimestamp: null
           name: map
         *
         $ create configmap dry --dry-run=server -o name
@@ -127,7 +126,7 @@ enum KubectlSessions {
         $ replace -f $DIR/web.yaml
         deployment.apps/web replaced
         $ replace --force -f $DIR/four.yaml
-        deployment.apps "web" deleted
+        deployment.apps "web" deleted*
         deployment.apps/web replaced
         $ get deployment web -o jsonpath={.spec.replicas}
         4
@@ -138,7 +137,7 @@ enum KubectlSessions {
         $ apply -k $DIR/kustom
         deployment.apps/x-web created
         $ delete -k $DIR/kustom --cascade=orphan --wait=false
-        deployment.apps "x-web" deleted
+        deployment.apps "x-web" deleted*
         $ apply -f $DIR/two.yaml
         configmap/one created
         configmap/two created
@@ -146,7 +145,7 @@ enum KubectlSessions {
         configmap/one unchanged
         configmap/two pruned
         $ delete deployment web --cascade=foreground --wait=false
-        deployment.apps "web" deleted
+        deployment.apps "web" deleted*
         $ delete configmap owned one --cascade=background
         configmap "owned" deleted*
         configmap "one" deleted*
@@ -194,6 +193,7 @@ enum KubectlSessions {
         $ scale deployment web --current-replicas=2 --replicas=3
         error: Expected replicas to be 2, was 5
         $ autoscale deployment web --min=1 --max=5 --cpu-percent=80
+        ...
         horizontalpodautoscaler.autoscaling/web autoscaled
         $ set image deployment/web nginx=nginx:2
         deployment.apps/web image updated

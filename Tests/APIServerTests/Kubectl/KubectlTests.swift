@@ -32,7 +32,10 @@ struct KubectlTests {
                 #expect(!strategy.contains("<empty>") && !strategy.contains("<no description>"))
                 #expect(try await kubectl("api-resources").contains("deployments                         deploy"))
                 #expect(try await kubectl("auth can-i create pods") == "yes\n")
-                #expect(try await kubectl("delete deployment web") == "deployment.apps \"web\" deleted\n")
+                #expect(
+                    try await kubectl("delete deployment web")
+                        == "deployment.apps \"web\" deleted from default namespace\n"
+                )
                 let unknown = try await kubectl(
                     "apply -f -",
                     input: changed.replacing("replicas: 4", with: "replicaz: 4")

@@ -28,7 +28,7 @@ struct LostRoomTests {
                 1
                 1
                 unable to transform key "/registry/secrets/default/a"
-                secret "a" deleted
+                secret "a" deleted from default namespace
                 No resources found in default namespace.
                 controllers work
                 """,

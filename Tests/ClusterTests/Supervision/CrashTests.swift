@@ -26,13 +26,13 @@ struct CrashTests {
                 deployment.apps/trap created
                 reported twice
                 deployment.apps/good condition met
-                deployment.apps "trap" deleted
+                deployment.apps "trap" deleted from default namespace
                 """,
                 "scheduler": """
                 pod/unplaced created
                 reported twice
                 pod/running condition met
-                pod "unplaced" deleted
+                pod "unplaced" deleted from default namespace
                 same node process
                 """,
                 "kubelet": """
@@ -40,7 +40,7 @@ struct CrashTests {
                 reported twice
                 pod/other condition met
                 same container
-                pod "running" deleted
+                pod "running" deleted from default namespace
                 """,
                 "loop": "pod/looping created\nreported twice\n2\npod/last condition met",
                 "afterwards": "same API server\nsame pods\n8\n8",

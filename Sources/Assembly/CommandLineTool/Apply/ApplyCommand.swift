@@ -81,11 +81,10 @@ struct ApplyCommand: ChangingCommand {
         guard let live = try await manifest.live(in: writer.session) else {
             return (try await writer.create(manifest), "created")
         }
-        // On the client, kubectl's dry run compares nothing.
-        guard !writer.sendsNothing else { return (live, "configured") }
         if live.lastApplied == nil { Self.warn(manifest, writer.session) }
         let patch = manifest.patch(for: live)
         guard !patch.isEmpty else { return (live, "unchanged") }
+        guard !writer.sendsNothing else { return (try live.patched(patch.json, type: patch.type), "configured") }
         do {
             return (try await writer.send(.patch(patch.type), live, patch: patch.json), "configured")
         } catch let error as StatusError where self.force && (error.isInvalid || error.isConflict) {

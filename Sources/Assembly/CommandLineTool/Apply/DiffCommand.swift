@@ -25,6 +25,7 @@ struct DiffCommand: AsyncParsableCommand {
     @OptionGroup var options: ApplyOptions
     @Option(help: "The name under which the changed fields would be owned.") var fieldManager: String?
     @Flag(help: "Compare managedFields too.") var showManagedFields = false
+    @Flag(help: "Show the values of Secrets.") var showSecrets = false
     @Option(help: "Compare the cluster with itself at \(Moment.help).") var since: String?
     @Flag(name: [.customShort("A"), .long], help: "With --since, compare the whole cluster.") var allNamespaces = false
     @Argument(help: "With --since: TYPE [NAME ...] or TYPE/NAME ...") var targets: [String] = []
@@ -36,7 +37,9 @@ struct DiffCommand: AsyncParsableCommand {
                 try await self.since == nil ? self.versions(session) : self.pastVersions(session)
             }
             let labels = self.since == nil ? ["LIVE", "MERGED"] : ["THEN", "NOW"]
-            status = try ObjectComparison(labels: labels, showsManagedFields: self.showManagedFields).run(versions)
+            var comparison = ObjectComparison(labels: labels, showsManagedFields: self.showManagedFields)
+            comparison.showsSecrets = self.showSecrets
+            status = try comparison.run(versions)
         } catch {
             throw CommandError(CommandError.describe(error), exitCode: 2, prefix: "")
         }

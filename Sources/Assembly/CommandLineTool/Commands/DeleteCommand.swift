@@ -43,7 +43,8 @@ struct DeleteCommand: SessionCommand {
         for (object, isListed) in objects {
             do {
                 if let uid = try await writer.delete(object, options: options) { leaving.append((object, uid)) }
-                let action = (self.force ? "force deleted" : "deleted") + self.dryRun.remark
+                let origin = object.resource.isNamespaced ? " from \(object.namespace ?? "") namespace" : ""
+                let action = (self.force ? "force deleted" : "deleted") + origin + self.dryRun.remark
                 session.terminal.write(lines: [
                     self.output == nil ? "\(object.resource.objectPrefix) \"\(object.name)\" \(action)" : object.title
                 ])

@@ -15,32 +15,33 @@ struct DescribeCommand: SessionCommand {
     @OptionGroup var files: ManifestOptions
     @OptionGroup var selectors: SelectorOptions
     @Argument(help: "TYPE [NAME ...] or TYPE/NAME ...") var targets: [String] = []
+    @Flag(inversion: .prefixedNo, help: "Show the events of each object; by default only if there is one object.")
+    var showEvents: Bool?
 
     func run(_ session: Session) async throws {
         guard !self.targets.isEmpty || !self.files.isEmpty else {
             throw CommandError.noResource(for: "describe", session)
         }
-        let describer = Describer(session: session, now: SystemWallClock().now())
         let selection = ObjectSelection(
             arguments: self.targets,
             files: self.files,
             selectors: self.selectors,
             listsByDefault: true
         )
-        var (failures, isFirst) = ([any Error](), true)
+        var (failures, objects) = ([any Error](), [Manifest]())
         for query in try await selection.queries(session, failures: &failures) {
+            await failures.collect { objects += try await self.objects(query, session) }
+        }
+        var describer = Describer(session: session, now: SystemWallClock().now())
+        describer.showsEvents = self.showEvents ?? (objects.count == 1)
+        for (index, object) in objects.enumerated() {
             await failures.collect {
-                for object in try await self.objects(query, session) {
-                    if !isFirst { session.terminal.write("\n\n") }
-                    isFirst = false
-                    session.terminal.write(
-                        TerminalStyle.harmless(try await describer.describe(object.json, query.resource))
-                    )
-                }
+                let text = TerminalStyle.harmless(try await describer.describe(object.json, object.resource))
+                session.terminal.write(index == 0 ? text : "\n\n" + text)
             }
         }
         try failures.throwAll()
-        if isFirst { session.sayNothingFound(inNamespace: !self.selectors.allNamespaces) }
+        if objects.isEmpty { session.sayNothingFound(inNamespace: !self.selectors.allNamespaces) }
     }
 
     /// Returns the named object or, if it does not exist, all objects whose names begin with the name.

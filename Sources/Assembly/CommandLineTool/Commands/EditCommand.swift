@@ -22,10 +22,14 @@ struct EditCommand: SessionCommand {
     @OptionGroup(title: "Connection") var global: GlobalOptions
     @OptionGroup var files: ManifestOptions
     @Argument(help: "TYPE NAME or TYPE/NAME") var targets: [String] = []
+    @Option(help: "The subresource to edit, such as status or resize.") var subresource: String?
 
     func run(_ session: Session) async throws {
         try await ObjectSelection(arguments: self.targets, files: self.files, listsByDefault: true).forEach(session) {
-            try await self.edit($0, in: session)
+            var (object, request) = ($0, $0.request(.get))
+            request.subresource = self.subresource
+            if self.subresource != nil { object.json = try await session.client.json(request) }
+            try await self.edit(object, in: session)
         }
     }
 
@@ -62,7 +66,7 @@ struct EditCommand: SessionCommand {
                 }
                 let writer = ObjectWriter(session: session, manager: "kubectl-edit", dryRun: .off).strict
                 let patch = ThreeWayPatch(last: original, modified: changed, live: original, schema: resource.schema)
-                _ = try await writer.send(.patch(patch.type), object, patch: patch.json)
+                _ = try await writer.send(.patch(patch.type), object, patch: patch.json, subresource: self.subresource)
                 try? Files.remove(path)
                 return session.terminal.write("\(resource.objectPrefix)/\(name) edited\n")
             } catch let error as YAMLError {

@@ -14,6 +14,10 @@ struct LabelCommand: MetadataCommand {
     @OptionGroup var change: MetadataChange
 
     func action(before: JSONValue, after: JSONValue) -> String {
-        before == after ? "not labeled" : after.members("").count < before.members("").count ? "unlabeled" : "labeled"
+        let isSet = after.members("").contains { before[$0.key] != $0.value }
+        guard before.members("").contains(where: { after[$0.key] == .none }) else {
+            return isSet ? "labeled" : "not labeled"
+        }
+        return isSet ? "modified" : "unlabeled"
     }
 }

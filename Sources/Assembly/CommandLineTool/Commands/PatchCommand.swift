@@ -23,7 +23,7 @@ struct PatchCommand: ChangingCommand {
     @Option(name: .shortAndLong, help: "The patch to be applied to the resource, in JSON or YAML.") var patch = ""
     @Option(help: "A file with the patch.") var patchFile: String?
     @Option(help: "Patch type: json, merge or strategic.") var type = "strategic"
-    @Option(help: "The subresource to patch, such as status.") var subresource: String?
+    @Option(help: "The subresource to patch, such as status or resize.") var subresource: String?
     @Flag(help: "Change the objects of the files, without a server.") var local = false
 
     func run(_ session: Session) async throws {

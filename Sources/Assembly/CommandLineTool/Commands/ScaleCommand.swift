@@ -52,7 +52,9 @@ struct ScaleCommand: ChangingCommand {
                     }
                     guard end != nil else { throw CommandError.timedOut(on: object) }
                 }
-                try writer.report(object, "scaled")
+                var scaled = object
+                if object.resource.schema != nil { scaled.json[at: "spec.replicas"] = patch[at: "spec.replicas"] }
+                try writer.report(scaled, "scaled")
             }
         guard count > 0 else { throw CommandError("no objects passed to scale") }
     }

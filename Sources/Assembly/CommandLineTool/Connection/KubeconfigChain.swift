@@ -86,7 +86,7 @@ struct KubeconfigChain {
 
     /// A kubeconfig without entries.
     static let empty: JSONValue = [
-        "kind": "Config", "apiVersion": "v1", "preferences": [:], "clusters": nil, "users": nil, "contexts": nil,
+        "kind": "Config", "apiVersion": "v1", "clusters": nil, "users": nil, "contexts": nil,
         "current-context": "",
     ]
 

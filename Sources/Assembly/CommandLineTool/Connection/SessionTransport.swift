@@ -34,6 +34,8 @@ final class SessionTransport: APITransport {
                 LogLine.info("\(request.verb.method) \(self.profile.server)\(request.path) \(response.status)")
             )
         }
+        // Only searches through all types ask for metadata alone, and nobody has chosen the deprecated ones among them.
+        guard request.accept?.contains("PartialObjectMetadata") != true else { return response }
         for text in response.warnings where self.shown.withLock({ $0.insert(text).inserted }) {
             self.terminal.writeError("Warning: \(text)\n")
         }

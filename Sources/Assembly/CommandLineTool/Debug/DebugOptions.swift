@@ -22,7 +22,7 @@ struct DebugOptions: ParsableArguments {
     @Flag(name: .long, inversion: .prefixedNo, help: "Keep readiness probes in a copy.") var keepReadiness = false
     @Flag(name: .long, inversion: .prefixedNo, help: "Keep startup probes in a copy.") var keepStartup = false
     @Option(name: .long, help: "Debug profile: legacy, general, baseline, netadmin, restricted or sysadmin.")
-    var profile = "legacy"
+    var profile = "general"
     @Flag(name: [.short, .long], help: "Suppress informational messages.") var quiet = false
     @Flag(name: .long, help: "With --copy-to: delete the original.") var replace = false
     @Flag(name: .long, help: "With --copy-to: put the copy on the same node.") var sameNode = false
@@ -69,8 +69,8 @@ struct DebugOptions: ParsableArguments {
         }
         if self.profile == DebugProfile.legacy.rawValue {
             terminal.writeError(
-                "--profile=legacy is deprecated and will be removed in the future. It is recommended to explicitly "
-                    + "specify a profile, for example \"--profile=general\".\n"
+                "--profile=legacy is deprecated and planned to be removed in v1.39. It is recommended to "
+                    + "specify other profile, for example \"--profile=general\".\n"
             )
         }
     }

@@ -78,6 +78,7 @@ struct DebugPods {
         var pod = CoreV1.Pod {
             $0.metadata.name = name
             $0.metadata.namespace = namespace
+            $0.metadata.labels = ["app.kubernetes.io/managed-by": "kubectl-debug"]
             $0.spec.containers = [whole]
             $0.spec.nodeName = node
             $0.spec.restartPolicy = .never

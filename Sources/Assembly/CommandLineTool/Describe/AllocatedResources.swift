@@ -5,7 +5,7 @@ internal import KubernetesAPI
 /// The resources requested by a node's pods, compared with the node's own.
 struct AllocatedResources {
     /// Requests, or limits.
-    private typealias Amounts = (CoreV1.ResourceRequirements) -> [String: Resource.Quantity]
+    private typealias Amounts = (CoreV1.Pod) -> [String: Quantity]
 
     let pods: [CoreV1.Pod]
     let allocatable: [String: Resource.Quantity]
@@ -20,7 +20,10 @@ struct AllocatedResources {
         let rows = self.pods.map { pod -> [String] in
             let age = HumanDuration.age(of: pod.metadata.creationTimestamp, at: now)
             let amounts = ["cpu", "memory"].flatMap { name in
-                [self.share(name, pods: [pod]) { $0.requests }, self.share(name, pods: [pod]) { $0.limits }]
+                [
+                    self.share(name, pods: [pod], amounts: PodResources.requests),
+                    self.share(name, pods: [pod], amounts: PodResources.limits),
+                ]
             }
             return [pod.metadata.namespace, pod.metadata.name, ""] + amounts + [age]
         }
@@ -37,12 +40,15 @@ struct AllocatedResources {
     private func totals() -> [[String]] {
         let large = self.allocatable.keys.filter { $0.hasPrefix("hugepages-") }.sorted()
         let shared = (["cpu", "memory", "ephemeral-storage"] + large).map { name in
-            [name, self.share(name, pods: self.pods) { $0.requests }, self.share(name, pods: self.pods) { $0.limits }]
+            [
+                name, self.share(name, pods: self.pods) { PodResources.requests(of: $0.spec) },
+                self.share(name, pods: self.pods) { PodResources.limits(of: $0.spec) },
+            ]
         }
         let extended = self.allocatable.keys.filter { $0.contains("/") }.sorted().map { name in
             [
-                name, "\(self.sum(name, pods: self.pods) { $0.requests })",
-                "\(self.sum(name, pods: self.pods) { $0.limits })",
+                name, "\(self.sum(name, pods: self.pods) { PodResources.requests(of: $0.spec) })",
+                "\(self.sum(name, pods: self.pods) { PodResources.limits(of: $0.spec) })",
             ]
         }
         return shared + extended
@@ -57,17 +63,7 @@ struct AllocatedResources {
         return "\(sum) (\(percent)%)"
     }
 
-    /// Sums a resource over pods. Each counts with the total of its containers, or its largest init container if
-    /// greater.
     private func sum(_ name: String, pods: [CoreV1.Pod], amounts: Amounts) -> Quantity {
-        pods.reduce(Quantity.zero) { total, pod in
-            let running = pod.spec.containers.reduce(Quantity.zero) { sum, container in
-                amounts(container.resources)[name].map { sum + $0.amount } ?? sum
-            }
-            let largest = pod.spec.initContainers.compactMap { amounts($0.resources)[name]?.amount }
-                .max { $0.approximate < $1.approximate }
-            guard let largest, largest.approximate > running.approximate else { return total + running }
-            return total + largest
-        }
+        pods.compactMap { amounts($0)[name] }.reduce(Quantity.zero, +)
     }
 }

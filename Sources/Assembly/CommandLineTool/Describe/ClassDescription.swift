@@ -1,7 +1,7 @@
 internal import KubernetesAPI
 internal import Wire
 
-/// `kubectl describe ingressclass`, `priorityclass`, `storageclass` and `csinode`.
+/// `kubectl describe ingressclass`, `priorityclass`, `storageclass`, `volumeattributesclass` and `csinode`.
 extension Description {
     mutating func write(_ ingress: NetworkingV1.IngressClass) {
         self.head(ingress.metadata)
@@ -42,6 +42,13 @@ extension Description {
             let expressions = term.matchLabelExpressions.map { "\($0.key) in [\($0.values.joined(separator: ", "))]" }
             self.values("Term \(index):", expressions, level: 1)
         }
+    }
+
+    mutating func write(_ attributes: StorageV1.VolumeAttributesClass) {
+        self.line(0, "Name:", attributes.metadata.name)
+        self.line(0, "Annotations:", Describing.inOneLine(attributes.metadata.annotations))
+        self.line(0, "DriverName:", attributes.driverName)
+        self.line(0, "Parameters:", Describing.inOneLine(attributes.parameters))
     }
 
     mutating func write(_ node: StorageV1.CSINode) {

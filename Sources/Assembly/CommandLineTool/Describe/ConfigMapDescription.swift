@@ -4,7 +4,7 @@ internal import KubernetesAPI
 struct ConfigMapDescription {
     var map: CoreV1.ConfigMap
 
-    func text(_ events: [[String]]) -> String {
+    func text(_ events: [[String]]?) -> String {
         var out = Description()
         out.head(self.map.metadata)
         out.line(0, "\nData\n====")

@@ -24,8 +24,7 @@ struct ContainerDescription {
         self.lines("Command:", values: self.container.command, into: &out, level: inner)
         self.lines("Args:", values: self.container.args, into: &out, level: inner)
         if let status = self.status { self.state(status, into: &out, level: inner) }
-        self.resources("Limits:", quantities: self.container.resources.limits, into: &out, level: inner)
-        self.resources("Requests:", quantities: self.container.resources.requests, into: &out, level: inner)
+        out.resources(self.container.resources, level: inner)
         if let probe = self.container.livenessProbe { out.line(inner, "Liveness:", Self.probe(probe)) }
         if let probe = self.container.readinessProbe { out.line(inner, "Readiness:", Self.probe(probe)) }
         if let probe = self.container.startupProbe { out.line(inner, "Startup:", Self.probe(probe)) }
@@ -36,8 +35,11 @@ struct ContainerDescription {
     private func ports(_ out: inout Description, _ level: Int) {
         let ports = self.container.ports
         let title = ports.count > 1 ? ("Ports:", "Host Ports:") : ("Port:", "Host Port:")
-        let container = ports.map { "\($0.containerPort)/\($0.`protocol`)" }.joined(separator: ", ")
-        let host = ports.map { "\($0.hostPort)/\($0.`protocol`)" }.joined(separator: ", ")
+        func list(_ number: (CoreV1.ContainerPort) -> Int32) -> String {
+            ports.map { "\(number($0))/\($0.`protocol`)" + ($0.name.isEmpty ? "" : " (\($0.name))") }
+                .joined(separator: ", ")
+        }
+        let (container, host) = (list(\.containerPort), list(\.hostPort))
         out.line(level, title.0, container.isEmpty ? "<none>" : container)
         out.line(level, title.1, host.isEmpty ? "<none>" : host)
     }
@@ -76,19 +78,6 @@ struct ContainerDescription {
         } else {
             out.line(level, title, "Waiting")
             if let reason = state.waiting?.reason, !reason.isEmpty { out.line(level + 1, "Reason:", reason) }
-        }
-    }
-
-    private func resources(
-        _ title: String,
-        quantities: [String: Resource.Quantity],
-        into out: inout Description,
-        level: Int
-    ) {
-        guard !quantities.isEmpty else { return }
-        out.line(level, title)
-        for (name, quantity) in quantities.sorted(by: { $0.key < $1.key }) {
-            out.line(level + 1, "\(name):", quantity.string)
         }
     }
 
@@ -170,6 +159,19 @@ struct ContainerDescription {
             var flags = [mount.readOnly ? "ro" : "rw"]
             if !mount.subPath.isEmpty { flags.append("path=\"\(mount.subPath)\"") }
             out.line(level + 1, "\(mount.mountPath) from \(mount.name) (\(flags.joined(separator: ",")))")
+        }
+    }
+}
+
+extension Description {
+    /// Writes the limits and requests of a container or a pod.
+    mutating func resources(_ resources: CoreV1.ResourceRequirements, level: Int) {
+        for (title, amounts) in [("Limits:", resources.limits), ("Requests:", resources.requests)]
+        where !amounts.isEmpty {
+            self.line(level, title)
+            for (name, amount) in amounts.sorted(by: { $0.key < $1.key }) {
+                self.line(level + 1, "\(name):", amount.string)
+            }
         }
     }
 }

@@ -4,7 +4,7 @@ internal import KubernetesAPI
 struct CronJobDescription {
     var job: BatchV1.CronJob
 
-    func text(_ events: [[String]]) -> String {
+    func text(_ events: [[String]]?) -> String {
         var out = Description()
         let (spec, status) = (self.job.spec, self.job.status)
         let made = spec.jobTemplate.spec
@@ -15,6 +15,7 @@ struct CronJobDescription {
         out.line(0, "Schedule:", spec.schedule)
         out.line(0, "Concurrency Policy:", spec.concurrencyPolicy.rawValue)
         out.line(0, "Suspend:", spec.suspend.map { $0 ? "True" : "False" } ?? "<unset>")
+        out.line(0, "Time Zone:", spec.timeZone ?? "<unset>")
         out.line(0, "Successful Job History Limit:", number(spec.successfulJobsHistoryLimit))
         out.line(0, "Failed Job History Limit:", number(spec.failedJobsHistoryLimit))
         out.line(0, "Starting Deadline Seconds:", number(spec.startingDeadlineSeconds, "s"))

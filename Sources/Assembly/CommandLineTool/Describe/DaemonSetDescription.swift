@@ -5,11 +5,12 @@ struct DaemonSetDescription {
     var set: AppsV1.DaemonSet
     var pods: PodCounts
 
-    func text(_ events: [[String]]) -> String {
+    func text(_ events: [[String]]?) -> String {
         var out = Description()
         let (metadata, status) = (self.set.metadata, self.set.status)
         let nodes = self.set.spec.template.spec.nodeSelector.sorted { $0.key < $1.key }.map { "\($0.key)=\($0.value)" }
         out.line(0, "Name:", metadata.name)
+        out.line(0, "Namespace:", metadata.namespace)
         out.line(0, "Selector:", self.set.spec.selector?.selectorText ?? "")
         out.line(0, "Node-Selector:", Describing.list(nodes))
         out.pairs("Labels:", metadata.labels)

@@ -8,7 +8,7 @@ struct DeploymentDescription {
 
     private static let revision = "deployment.kubernetes.io/revision"
 
-    func text(_ events: [[String]]) -> String {
+    func text(_ events: [[String]]?) -> String {
         var out = Description()
         let metadata = self.deployment.metadata
         let spec = self.deployment.spec

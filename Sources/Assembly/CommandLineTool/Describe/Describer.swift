@@ -9,6 +9,7 @@ internal import Wire
 struct Describer {
     var session: Session
     var now: Instant
+    var showsEvents = true
 
     func describe(_ object: JSONValue, _ resource: ServedResource) async throws -> String {
         let definition = ResourceRegistry.builtIn.resource(of: resource.groupVersionKind)
@@ -40,7 +41,7 @@ struct Describer {
     }
 
     /// Describes the kinds that need no other object; nil for the rest.
-    private static func standalone(_ object: Message, _ events: [[String]]) -> String? {
+    private static func standalone(_ object: Message, _ events: [[String]]?) -> String? {
         var out = Description()
         if let endpoints = object.as(CoreV1.Endpoints.self) { out.write(endpoints) }
         if let slice = object.as(DiscoveryV1.EndpointSlice.self) { out.write(slice) }
@@ -50,13 +51,17 @@ struct Describer {
         if let priority = object.as(SchedulingV1.PriorityClass.self) { out.write(priority) }
         if let storage = object.as(StorageV1.StorageClass.self) { out.write(storage) }
         if let node = object.as(StorageV1.CSINode.self) { out.write(node) }
+        if let attributes = object.as(StorageV1.VolumeAttributesClass.self) { out.write(attributes) }
+        if let account = object.as(CoreV1.ServiceAccount.self) { out.write(account) }
+        if let range = object.as(NetworkingV1.ServiceCIDR.self) { out.write(range) }
+        if let address = object.as(NetworkingV1.IPAddress.self) { out.write(address) }
         guard !out.text.isEmpty else { return nil }
         out.events(events)
         return out.formatted
     }
 
     /// Describes a pod or workload; nil for other kinds.
-    private func workload(_ object: Message, _ events: [[String]]) async throws -> String? {
+    private func workload(_ object: Message, _ events: [[String]]?) async throws -> String? {
         switch object.schema {
         case CoreV1.Pod.schema:
             return PodDescription(pod: CoreV1.Pod(underlying: object)).text(events)
@@ -81,7 +86,7 @@ struct Describer {
         }
     }
 
-    private func other(_ object: Message, _ events: [[String]]) async throws -> String? {
+    private func other(_ object: Message, _ events: [[String]]?) async throws -> String? {
         let metadata = object.objectMeta
         let client = self.session.client
         switch object.schema {
@@ -94,7 +99,9 @@ struct Describer {
                 name: metadata.name
             )
             let node = CoreV1.Node(underlying: object)
-            return NodeDescription(node: node, pods: pods.items, lease: lease, now: self.now).text(events)
+            let slices = try? await client.list(ResourceV1.ResourceSlice.self, namespace: nil, selection).items
+            return NodeDescription(node: node, pods: pods.items, lease: lease, now: self.now, slices: slices ?? [])
+                .text(events)
         case CoreV1.Service.schema:
             let slices = try await self.slices(of: metadata.name, namespace: metadata.namespace)
             return ServiceDescription(service: CoreV1.Service(underlying: object), slices: slices).text(events)
@@ -102,10 +109,6 @@ struct Describer {
             return try await self.ingress(NetworkingV1.Ingress(underlying: object), events)
         case CoreV1.ConfigMap.schema:
             return ConfigMapDescription(map: CoreV1.ConfigMap(underlying: object)).text(events)
-        case CoreV1.ServiceAccount.schema:
-            let secrets = try? await client.list(CoreV1.Secret.self, namespace: metadata.namespace)
-            let account = CoreV1.ServiceAccount(underlying: object)
-            return ServiceAccountDescription(account: account, secrets: secrets?.items).text(events)
         case CoreV1.PersistentVolume.schema:
             let volume = CoreV1.PersistentVolume(underlying: object)
             return PersistentVolumeDescription(volume: volume, now: self.now).text(events)
@@ -126,7 +129,7 @@ struct Describer {
         return NamespaceDescription(namespace: namespace, quotas: quotas, limits: limits).text()
     }
 
-    private func ingress(_ ingress: NetworkingV1.Ingress, _ events: [[String]]) async throws -> String {
+    private func ingress(_ ingress: NetworkingV1.Ingress, _ events: [[String]]?) async throws -> String {
         let namespace = ingress.metadata.namespace
         var backends: [String: IngressDescription.Backend] = [:]
         for name in IngressDescription.services(of: ingress) {
@@ -178,8 +181,9 @@ struct Describer {
         return slices.items
     }
 
-    /// The rows of the table of events that ends each description.
-    private func events(of object: JSONValue, _ resource: ServedResource) async throws -> [[String]] {
+    /// The rows of the table of events that ends each description; nil if it is left out.
+    private func events(of object: JSONValue, _ resource: ServedResource) async throws -> [[String]]? {
+        guard self.showsEvents else { return nil }
         let metadata = object["metadata"]
         let name = metadata?["name"]?.string ?? ""
         let namespace = metadata?["namespace"]?.string
@@ -192,7 +196,8 @@ struct Describer {
             events += try await self.session.client.list(CoreV1.Event.self, namespace: namespace, options).items
         }
         return events.sorted { Self.lastSeen($0) < Self.lastSeen($1) }.map { event in
-            [event.type, event.reason, self.age(of: event), Self.source(event), event.message]
+            let part = event.involvedObject.fieldPath.nonEmpty.map { "\($0): " } ?? ""
+            return [event.type, event.reason, self.age(of: event), Self.source(event), part + event.message]
         }
     }
 
@@ -213,7 +218,8 @@ struct Describer {
 }
 
 extension Description {
-    mutating func events(_ rows: [[String]]) {
+    mutating func events(_ rows: [[String]]?) {
+        guard let rows else { return }
         // kubectl's rule below "Age" is a dash too long.
         let rules = ["----", "------", "----", "----", "-------"]
         let title = ["Type", "Reason", "Age", "From", "Message"]

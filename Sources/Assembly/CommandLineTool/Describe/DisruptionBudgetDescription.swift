@@ -4,7 +4,7 @@ internal import KubernetesAPI
 struct DisruptionBudgetDescription {
     var budget: PolicyV1.PodDisruptionBudget
 
-    func text(_ events: [[String]]) -> String {
+    func text(_ events: [[String]]?) -> String {
         var out = Description()
         let (metadata, spec, status) = (self.budget.metadata, self.budget.spec, self.budget.status)
         out.line(0, "Name:", metadata.name)

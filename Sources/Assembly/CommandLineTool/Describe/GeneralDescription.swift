@@ -5,9 +5,9 @@ struct GeneralDescription {
     var object: JSONValue
 
     private static let shownBefore: Set<String> = ["managedFields", "name", "namespace", "labels", "annotations"]
-    private static let acronyms: Set<String> = ["API", "URL", "UID", "OSB", "GUID"]
+    private static let acronyms: Set<String> = ["API", "URL", "UID", "GUID"]
 
-    func text(_ events: [[String]]) -> String {
+    func text(_ events: [[String]]?) -> String {
         var out = Description()
         let metadata = self.object["metadata"]
         out.line(0, "Name:", metadata?["name"]?.string ?? "")
@@ -64,9 +64,11 @@ struct GeneralDescription {
         var words: [String] = []
         for (character, next) in zip(field, field.dropFirst().map(Optional.some) + [nil]) {
             let last = words.last?.last
+            // Several capitals stay with the word that follows them, so that `CIDRs` is one word.
+            let isAfterInitial = words.last?.count == 1 && next?.isLowercase == true
             let isStart =
                 character.isLetter != last?.isLetter
-                || character.isUppercase && (last?.isUppercase == false || next?.isLowercase == true)
+                || character.isUppercase && (last?.isUppercase == false || isAfterInitial)
             if isStart { words.append("") }
             words[words.count - 1].append(character)
         }

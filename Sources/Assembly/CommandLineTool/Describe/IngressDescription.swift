@@ -20,7 +20,7 @@ struct IngressDescription {
         return Set(backends.compactMap { $0.service?.name })
     }
 
-    func text(_ events: [[String]]) -> String {
+    func text(_ events: [[String]]?) -> String {
         var out = Description()
         let (metadata, spec) = (self.ingress.metadata, self.ingress.spec)
         let balancers = self.ingress.status.loadBalancer.ingress.map { $0.ip.isEmpty ? $0.hostname : $0.ip }

@@ -7,7 +7,7 @@ struct JobDescription {
 
     private static let indexesMax = 50
 
-    func text(_ events: [[String]]) -> String {
+    func text(_ events: [[String]]?) -> String {
         var out = Description()
         let (metadata, spec, status) = (self.job.metadata, self.job.spec, self.job.status)
         out.line(0, "Name:", metadata.name)

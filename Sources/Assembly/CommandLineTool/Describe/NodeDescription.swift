@@ -9,10 +9,13 @@ struct NodeDescription {
     /// The node's Lease, which the kubelet renews as its heartbeat.
     var lease: CoordinationV1.Lease?
     var now: Instant
+    /// The ResourceSlices of the node's own devices.
+    var slices: [ResourceV1.ResourceSlice] = []
 
+    private static let poolsMax = 10
     private static let rolePrefix = "node-role.kubernetes.io/"
 
-    func text(_ events: [[String]]) -> String {
+    func text(_ events: [[String]]?) -> String {
         var out = Description()
         let metadata = self.node.metadata
         out.line(0, "Name:", metadata.name)
@@ -37,6 +40,7 @@ struct NodeDescription {
         for address in self.node.status.addresses { out.line(1, "\(address.type):", address.address) }
         self.resources("Capacity:", quantities: self.node.status.capacity, into: &out)
         self.resources("Allocatable:", quantities: self.node.status.allocatable, into: &out)
+        self.pools(&out)
         self.system(&out)
         if !self.node.spec.podCIDR.isEmpty {
             out.line(0, "PodCIDR:", self.node.spec.podCIDR)
@@ -63,6 +67,16 @@ struct NodeDescription {
         }
     }
 
+    private func pools(_ out: inout Description) {
+        let pools = Dictionary(grouping: self.slices.map(\.spec)) { "\($0.driver)/\($0.pool.name)" }
+        guard !pools.isEmpty else { return }
+        let rows = pools.sorted { $0.key < $1.key }.prefix(Self.poolsMax).map { _, slices in
+            [slices[0].driver, slices[0].pool.name, "\(slices.count)", "\(slices.flatMap(\.devices).count)"]
+        }
+        out.table("Node-Local ResourceSlices:", header: ["Driver", "Pool", "Slices", "Devices"], rows: rows)
+        if pools.count > rows.count { out.line(1, "...and \(pools.count - rows.count) more pools") }
+    }
+
     private func system(_ out: inout Description) {
         let info = self.node.status.nodeInfo
         out.line(0, "System Info:")
@@ -71,7 +85,6 @@ struct NodeDescription {
             ("Kernel Version:", info.kernelVersion), ("OS Image:", info.osImage),
             ("Operating System:", info.operatingSystem), ("Architecture:", info.architecture),
             ("Container Runtime Version:", info.containerRuntimeVersion), ("Kubelet Version:", info.kubeletVersion),
-            ("Kube-Proxy Version:", info.kubeProxyVersion),
         ]
         for (title, value) in rows { out.line(1, title, value) }
     }

@@ -9,7 +9,7 @@ struct PersistentVolumeClaimDescription {
     var pods: [CoreV1.Pod]
     var now: Instant
 
-    func text(_ events: [[String]]) -> String {
+    func text(_ events: [[String]]?) -> String {
         var out = Description()
         let (metadata, spec, status) = (self.claim.metadata, self.claim.spec, self.claim.status)
         let isBound = !spec.volumeName.isEmpty

@@ -6,7 +6,7 @@ struct PersistentVolumeDescription {
     var volume: CoreV1.PersistentVolume
     var now: Instant
 
-    func text(_ events: [[String]]) -> String {
+    func text(_ events: [[String]]?) -> String {
         var out = Description()
         let (metadata, spec) = (self.volume.metadata, self.volume.spec)
         out.head(metadata)

@@ -4,9 +4,13 @@ internal import KubernetesAPI
 struct PodDescription {
     var pod: CoreV1.Pod
 
-    func text(_ events: [[String]]) -> String {
+    func text(_ events: [[String]]?) -> String {
         var out = Description()
         self.head(&out)
+        if let resources = self.pod.spec.resources {
+            out.line(0, "Resources:")
+            out.resources(resources, level: 1)
+        }
         if !self.pod.spec.initContainers.isEmpty {
             out.line(0, "Init Containers:")
             self.containers(self.pod.spec.initContainers, statuses: self.pod.status.initContainerStatuses, into: &out)

@@ -30,7 +30,7 @@ struct ReplicaSetDescription {
         self.pods = pods
     }
 
-    func text(_ events: [[String]]) -> String {
+    func text(_ events: [[String]]?) -> String {
         var out = Description()
         out.line(0, "Name:", self.metadata.name)
         out.line(0, "Namespace:", self.metadata.namespace)

@@ -5,7 +5,7 @@ struct ServiceDescription {
     var service: CoreV1.Service
     var slices: [DiscoveryV1.EndpointSlice]
 
-    func text(_ events: [[String]]) -> String {
+    func text(_ events: [[String]]?) -> String {
         var out = Description()
         let spec = self.service.spec
         out.head(self.service.metadata)
@@ -30,6 +30,7 @@ struct ServiceDescription {
             let name = Describing.orUnset(port.name)
             out.line(0, "Port:", name, "\(port.port)/\(port.`protocol`)")
             out.line(0, "TargetPort:", "\(Describing.text(port.targetPort))/\(port.`protocol`)")
+            if let application = port.appProtocol { out.line(0, "AppProtocol:", application) }
             if port.nodePort > 0 { out.line(0, "NodePort:", name, "\(port.nodePort)/\(port.`protocol`)") }
             out.line(0, "Endpoints:", Describing.endpoints(self.slices, port: port.name))
         }
@@ -42,6 +43,7 @@ struct ServiceDescription {
         if !spec.loadBalancerSourceRanges.isEmpty {
             out.line(0, "LoadBalancer Source Ranges:", Describing.list(spec.loadBalancerSourceRanges))
         }
+        if let distribution = spec.trafficDistribution { out.line(0, "Traffic Distribution:", distribution) }
         out.events(events)
         return out.formatted
     }

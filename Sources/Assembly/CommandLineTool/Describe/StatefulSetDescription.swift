@@ -5,7 +5,7 @@ struct StatefulSetDescription {
     var set: AppsV1.StatefulSet
     var pods: PodCounts
 
-    func text(_ events: [[String]]) -> String {
+    func text(_ events: [[String]]?) -> String {
         var out = Description()
         let (metadata, spec) = (self.set.metadata, self.set.spec)
         out.line(0, "Name:", metadata.name)

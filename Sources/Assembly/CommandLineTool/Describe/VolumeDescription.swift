@@ -105,19 +105,15 @@ enum VolumeDescription {
         for source in projected.sources {
             if let secret = source.secret {
                 out.line(Self.level, "SecretName:", secret.localObjectReference.name)
-                out.line(Self.level, "SecretOptionalName:", Self.text(secret.optional))
+                out.line(Self.level, "Optional:", String(secret.optional ?? false))
             } else if let map = source.configMap {
                 out.line(Self.level, "ConfigMapName:", map.localObjectReference.name)
-                out.line(Self.level, "ConfigMapOptional:", Self.text(map.optional))
+                out.line(Self.level, "Optional:", String(map.optional ?? false))
             } else if let token = source.serviceAccountToken {
                 out.line(Self.level, "TokenExpirationSeconds:", token.expirationSeconds.map { String($0) } ?? "<nil>")
             } else if source.downwardAPI != nil {
                 out.line(Self.level, "DownwardAPI:", "true")
             }
         }
-    }
-
-    private static func text(_ value: Bool?) -> String {
-        value.map { String($0) } ?? "<nil>"
     }
 }

@@ -13,7 +13,7 @@ struct ExplainCommand: SessionCommand {
     @OptionGroup(title: "Connection") var global: GlobalOptions
     @Argument(help: "TYPE, or a field such as pod.spec.containers.") var subject: String
     @Option(help: "The group and version, such as apps/v1; by default the preferred one.") var apiVersion: String?
-    @Flag(help: "List the fields of the fields too, without descriptions.") var recursive = false
+    @Flag(name: .shortAndLong, help: "List the fields of the fields too, without descriptions.") var recursive = false
 
     func run(_ session: Session) async throws {
         let all = try await session.discover().resources

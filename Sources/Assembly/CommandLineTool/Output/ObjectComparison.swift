@@ -10,6 +10,7 @@ struct ObjectComparison {
     /// The names of the two sides.
     var labels: [String]
     var showsManagedFields = false
+    var showsSecrets = false
 
     /// Returns the program's exit status, which is 1 if there are differences.
     func run(_ versions: [Versions]) throws -> Int32 {
@@ -29,7 +30,8 @@ struct ObjectComparison {
                     resource.version, resource.kind, object.namespace ?? "", object.name,
                 ]
             let name = parts.joined(separator: ".").replacing("/", with: "_")
-            for (directory, side) in zip(directories, resource.isSecret ? Self.masked(sides) : sides) {
+            let isMasked = resource.isSecret && !self.showsSecrets
+            for (directory, side) in zip(directories, isMasked ? Self.masked(sides) : sides) {
                 var printer = ObjectPrinter(format: .yaml)
                 printer.showsManagedFields = self.showsManagedFields
                 try Files.write(side == .null ? [] : Array(try printer.text(side).utf8), to: "\(directory)/\(name)")

@@ -58,6 +58,7 @@ struct ObjectPrinter {
         switch self.format {
         case .json: return Self.indented(self.cleaned(keepsOrder ? document : document.sorted)) + "\n"
         case .yaml: return (self.hasPrinted ? "---\n" : "") + YAMLWriter.text(self.cleaned(document).sorted)
+        case .kyaml: return KYAMLWriter.document(self.cleaned(keepsOrder ? document : document.sorted))
         case .jsonPath(let template, let asJSON): return try template.text(for: document.sorted, asJSON: asJSON)
         case .goTemplate(let template): return try template.text(for: document)
         case .columns(let columns):

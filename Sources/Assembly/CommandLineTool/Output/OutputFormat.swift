@@ -7,6 +7,7 @@ internal import Linux
 enum OutputFormat {
     case table(isWide: Bool)
     case yaml
+    case kyaml
     case json
     case name
     case jsonPath(JSONPathTemplate, asJSON: Bool)
@@ -15,7 +16,7 @@ enum OutputFormat {
 
     static let names = [
         "custom-columns", "custom-columns-file", "go-template", "go-template-file", "json", "jsonpath",
-        "jsonpath-as-json", "jsonpath-file", "name", "template", "templatefile", "wide", "yaml",
+        "jsonpath-as-json", "jsonpath-file", "kyaml", "name", "template", "templatefile", "wide", "yaml",
     ]
 
     /// - Parameter template: the value of `--template`, for a format that has none behind an equals sign.
@@ -35,6 +36,7 @@ enum OutputFormat {
         switch name.lowercased() {
         case "", "wide": self = .table(isWide: !name.isEmpty)
         case "yaml": self = .yaml
+        case "kyaml": self = .kyaml
         case "json": self = .json
         case "name": self = .name
         case "jsonpath", "jsonpath-file", "jsonpath-as-json":

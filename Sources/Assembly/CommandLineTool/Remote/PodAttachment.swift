@@ -35,7 +35,13 @@ struct PodAttachment {
             let other = Terminal.Size(columns: size.columns &+ 1, rows: size.rows &+ 1)
             command.sizes = [other, size]
         }
-        if !self.quiet { session.terminal.writeError("If you don't see a command prompt, try pressing enter.\n") }
+        if !self.quiet {
+            session.terminal.writeError(
+                "All commands and output from this session will be recorded in container logs, including credentials "
+                    + "and sensitive information passed through the command prompt.\n"
+                    + "If you don't see a command prompt, try pressing enter.\n"
+            )
+        }
         let request = self.request(container, isRaw: streams.isRaw)
         let prepared = command
         try await streams.whileAttached { try await prepared.run(request, session) }
@@ -53,12 +59,13 @@ struct PodAttachment {
 
     private func tellHowToReturn(_ container: PodContainer, isRaw: Bool, _ terminal: any OutputStreams) {
         guard !self.quiet, self.stdin, isRaw, self.pod.spec.restartPolicy == .always else { return }
-        let command = "mctl attach \(self.pod.metadata.name) -c \(container.name) -i -t"
+        let command =
+            "mctl attach \(self.pod.metadata.name) -c \(container.name) -n \(self.pod.metadata.namespace) -i -t"
         terminal.write(
             container.isEphemeral
                 ? "Session ended, the ephemeral container will not be restarted but may be reattached using "
                     + "'\(command)' if it is still running\n"
-                : "Session ended, resume using '\(command)' command when the pod is running\n"
+                : "Session ended, resume using '\(command)' command\n"
         )
     }
 }

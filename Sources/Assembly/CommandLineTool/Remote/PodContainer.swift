@@ -33,9 +33,14 @@ struct PodContainer: Sendable {
         quiet: Bool,
         _ terminal: any OutputStreams
     ) throws -> PodContainer {
+        let names =
+            pod.spec.containers.map(\.name)
+            + pod.spec.ephemeralContainers.map { "\($0.ephemeralContainerCommon.name) (ephem)" }
+            + pod.spec.initContainers.map { "\($0.name) (init)" }
+        let list = names.joined(separator: ", ")
         if let name, !name.isEmpty {
             guard let found = PodContainer(named: name, in: pod) else {
-                throw CommandError("container \(name) not found in pod \(pod.metadata.name)")
+                throw CommandError("container \(name) is not valid for pod \(pod.metadata.name) out of: \(list)")
             }
             return found
         }
@@ -45,12 +50,8 @@ struct PodContainer: Sendable {
         if let name = pod.metadata.annotations[self.defaultAnnotation], let found = PodContainer(named: name, in: pod) {
             return found
         }
-        let names =
-            pod.spec.containers.map(\.name)
-            + pod.spec.ephemeralContainers.map { "\($0.ephemeralContainerCommon.name) (ephem)" }
-            + pod.spec.initContainers.map { "\($0.name) (init)" }
         if !quiet, names.count > 1 {
-            terminal.writeError("Defaulted container \"\(first.name)\" out of: \(names.joined(separator: ", "))\n")
+            terminal.writeError("Defaulted container \"\(first.name)\" out of: \(list)\n")
         }
         return PodContainer(name: first.name, hasTerminal: first.tty)
     }

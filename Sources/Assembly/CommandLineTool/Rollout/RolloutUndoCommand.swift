@@ -24,6 +24,15 @@ struct RolloutUndoCommand: SessionCommand {
                         + "{\(workload.resource.group) \(kind)}"
                 )
             }
+            if workload.object.objectMeta.annotations[Manifest.lastAppliedKey] != nil {
+                let apply = "'\(MctlCommand.name) apply'"
+                session.terminal.writeError(
+                    "Warning: resource \(workload.resource.plural)/\(workload.object.objectMeta.name) was previously "
+                        + "managed with \(apply). Rolling back will not update the \(Manifest.lastAppliedKey) "
+                        + "annotation, which may cause unexpected behavior on future \(apply) operations. Consider "
+                        + "using \(apply) with your previous configuration file instead.\n"
+                )
+            }
             let history = try await RolloutHistory(of: workload, session)
             var template = try Self.template(history, workload, revision: self.toRevision)
             if workload.object.schema == AppsV1.Deployment.schema {

@@ -14,11 +14,14 @@ struct WaitCommand: SessionCommand {
     @OptionGroup var printing: PrintOptions
     @Argument(help: "TYPE [NAME ...] or TYPE/NAME ...") var targets: [String] = []
     @Option(name: .customLong("for"), help: "create, delete, condition=TYPE[=STATUS] or jsonpath={PATH}[=VALUE].")
-    var state = ""
+    var states: [String] = []
     @Option(help: "Time limit; 0s to check once, and negative for none.") var timeout = DurationArgument(seconds: 30)
 
     func run(_ session: Session) async throws {
-        let (condition, clock) = (try WaitCondition(self.state), SystemWallClock())
+        let conditions = try (self.states.isEmpty ? [""] : self.states).map { try WaitCondition($0) }
+        // Of several conditions, one about existence decides how the objects are looked for.
+        let existence = ["create", "delete"].first { word in self.states.contains { $0.lowercased() == word } }
+        let (condition, clock) = (try existence.map { try WaitCondition($0) } ?? conditions[0], SystemWallClock())
         let start = clock.steady()
         func rest() -> Duration? {
             self.timeout.value < .zero ? nil : max(.zero, self.timeout.value - (clock.steady() - start))
@@ -31,10 +34,11 @@ struct WaitCommand: SessionCommand {
         }
         for object in objects {
             await failures.collect {
-                try writer.report(
-                    try await self.wait(for: condition, of: object, limit: rest(), session),
-                    "condition met"
-                )
+                var current = object
+                for next in conditions {
+                    current = try await self.wait(for: next, of: current, limit: rest(), session)
+                    try writer.report(current, "condition met")
+                }
             }
         }
         try failures.throwAll()

@@ -39,7 +39,7 @@ final class Evidence {
         var found: [Manifest]?
         do {
             let resource = try self.served.resource(named: type)
-            if resource.kind == "Secret" {
+            if resource.kind == "Secret" || resource.kind == "Endpoints" {
                 found = try await self.session.metadata(of: resource, namespace: namespace).map {
                     Manifest(resource: resource, json: ["metadata": $0])
                 }

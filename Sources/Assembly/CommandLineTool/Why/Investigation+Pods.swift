@@ -5,7 +5,8 @@ internal import KubernetesClient
 extension Investigation {
     func pod(_ pod: Manifest) async -> Cause? {
         let phase = pod.json.text("status.phase")
-        guard !pod.isReady, phase != "Succeeded" else { return nil }
+        guard phase != "Succeeded" else { return nil }
+        guard !pod.isReady else { return Self.resize(of: pod) }
         guard pod.json.has("spec.nodeName") else { return await self.scheduling(of: pod) }
         if phase == "Failed", let reason = pod.json.text("status.reason").nonEmpty {
             return Cause(
@@ -93,6 +94,7 @@ extension Investigation {
                 return Cause(pod, "Unschedulable", message: "it waits for a volume", causes: [cause])
             }
         }
+        if let cause = await self.devices(of: pod) { return cause }
         guard let verdict = pod.condition("PodScheduled").text("message").cut(at: " preemption:").head.nonEmpty else {
             return Cause(
                 pod,

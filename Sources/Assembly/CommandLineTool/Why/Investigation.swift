@@ -27,6 +27,7 @@ struct Investigation {
         case "service": return await self.service(object)
         case "ingress.networking.k8s.io": return await self.ingress(object)
         case "persistentvolumeclaim": return await self.claim(object)
+        case "resourceclaim.resource.k8s.io": return await self.resourceClaim(object)
         case "node": return Self.node(object)
         case "namespace":
             return Self.chain(
@@ -68,7 +69,9 @@ struct Investigation {
         let subjects = objects.filter { object in
             object.json.time("metadata.deletionTimestamp").map { $0 < now } ?? known.isDisjoint(with: object.ownerUIDs)
         }
-        return await Investigation(evidence: self.evidence, isThorough: false).causes(of: subjects)
+        // A workload is well as long as its pods are ready, whatever became of their resizes.
+        let resizes = objects.filter { $0.isReady && !known.isDisjoint(with: $0.ownerUIDs) }.compactMap(Self.resize)
+        return await Investigation(evidence: self.evidence, isThorough: false).causes(of: subjects) + resizes
     }
 
     /// Returns a link to further causes; nil if there are none.

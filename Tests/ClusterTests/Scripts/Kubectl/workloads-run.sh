@@ -40,7 +40,7 @@ echo "== wait"; k wait --for=condition=Ready pod/reader --timeout=120s
 echo "== overwritten"; pod=$(k get pods -l app=hello -o name | head -1)
 k patch $pod --subresource=status -p '{"status":{"conditions":[{"type":"Ready","status":"False"}]}}' | cut -d' ' -f2-
 k wait --for=condition=Ready $pod --timeout=45s | cut -d' ' -f2-
-served() { [ $(k get endpoints hello -o jsonpath='{.subsets[*].addresses[*].ip}' | wc -w) = 3 ]; }
+served() { [ $(kubectl 2>/dev/null get endpoints hello -o jsonpath='{.subsets[*].addresses[*].ip}' | wc -w) = 3 ]; }
 until_true served && echo served
 echo "== logs"; logged() { k logs reader | grep .; }; eventually logged
 echo "== rollout"

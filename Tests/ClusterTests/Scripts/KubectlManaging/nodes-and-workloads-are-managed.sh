@@ -34,7 +34,7 @@ k expose deploy web --port=80 --target-port=8080
 eventually curl -fs --max-time 2 $(k get service web -o jsonpath='{.spec.clusterIP}') | grep -o '^web'
 k run one --image=martlet.local/hello:1 --port=8080 --expose --labels=run=one
 k run dry --image=x --dry-run=server -o name
-k autoscale deploy web --min=1 --max=3 --cpu-percent=50
+k autoscale deploy web --min=1 --max=3 --cpu=50%
 k get hpa --no-headers | sed -E 's/ +[0-9]+s$//'
 echo "== create"
 k create job now --image=martlet.local/hello:1 -- echo hi

@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 k set resources deploy web --requests cpu=10m --limits cpu=50m >/dev/null; settle
-k autoscale deploy web --min 2 --max 5 --cpu-percent 50 >/dev/null
+k autoscale deploy web --min 2 --max 5 --cpu 50% >/dev/null
 k patch hpa web -p '{"spec":{"behavior":{"scaleDown":{"stabilizationWindowSeconds":30}}}}' >/dev/null
 has() { [ "$(k get deploy web -o jsonpath='{.status.readyReplicas}')" = $1 ]; }
 echo "== scaled"

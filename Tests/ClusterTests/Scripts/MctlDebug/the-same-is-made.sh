@@ -30,6 +30,8 @@ def pod(data):
     spec = dict(data["spec"])
     if what == "copy": spec.pop("nodeName", None)
     m = data["metadata"]
+    # kubectl 1.34 does not label the pods for nodes yet.
+    if what == "nodes": m.pop("labels", None)
     return text([spec, m.get("labels"), m.get("annotations")])
 def pairs(texts, word):
     texts = sorted(texts)
@@ -50,6 +52,7 @@ both() {
     timeout 60 kubectl debug "${@//@/k}" </dev/null >$D/out1 2>$D/err1 & local one=$!
     timeout 60 $MCTL debug "${@//@/m}" </dev/null >$D/out2 2>$D/err2; s2=$?; wait $one; s1=$?
     sed -Ei 's/debugger-[a-z0-9]{5}\.$/debugger-ID./' $D/out1 $D/out2
+    sed -i 's/is deprecated and .*/is deprecated/' $D/err1 $D/err2
     cmp -s $D/out1 $D/out2 && cmp -s $D/err1 $D/err2 && [ $s1 = $s2 ] && return
     echo "$*: status $s1 and $s2"; diff $D/out1 $D/out2; diff $D/err1 $D/err2
 }
@@ -93,23 +96,25 @@ for program in kubectl $MCTL; do
         echo "status $?"
     done
 done
+# The default profile is that of kubectl 1.36, so it is named.
+refused() { try debug --profile=general "$@"; }
 echo "== refused"; tried=
-try debug
-try debug rich
-try debug rich --image=A
-try debug rich --image=a --set-image=b=c
-try debug rich --image=a --replace
-try debug rich --image=a --same-node
-try debug rich --copy-to=x
-try debug rich --copy-to=x -- ls
-try debug rich --copy-to=x --image=a --target=c
-try debug rich --image=a -t
+refused
+refused rich
+refused rich --image=A
+refused rich --image=a --set-image=b=c
+refused rich --image=a --replace
+refused rich --image=a --same-node
+refused rich --copy-to=x
+refused rich --copy-to=x -- ls
+refused rich --copy-to=x --image=a --target=c
+refused rich --image=a -t
 try debug rich --image=a --profile=none
-try debug rich --image=a --image-pull-policy=Some
-try debug nopod --image=a
-try debug deploy/hello --image=a
-try debug rich --image=a --custom=$D/none
-try debug rich --image=a -c c
-try debug rich --attach --copy-to=x -- ls
-try debug node/none --image=a
+refused rich --image=a --image-pull-policy=Some
+refused nopod --image=a
+refused deploy/hello --image=a
+refused rich --image=a --custom=$D/none
+refused rich --image=a -c c
+refused rich --attach --copy-to=x -- ls
+refused node/none --image=a
 echo $tried

@@ -62,7 +62,7 @@ python3 -m http.server -b 127.0.0.1 8099 >/dev/null 2>&1 &
 # shellcheck disable=SC2317 # The lines of the table call these functions.
 run_table() (
     NS=$1; cp -r $D/files $D/$NS; cd $D/$NS || exit; ln -s $2 bin/kubectl; cp $KUBECONFIG config
-    export PATH=$PWD/bin:$PATH KUBECONFIG=$PWD/config
+    export KUBECTL_KYAML=true PATH=$PWD/bin:$PATH KUBECONFIG=$PWD/config
     { $REAL create namespace $NS; $REAL config set-context --current --namespace $NS; } >/dev/null
     until_true $REAL get serviceaccount/default configmap/kube-root-ca.crt
     k() { timeout 150 kubectl "$@"; }

@@ -160,6 +160,8 @@ k get cats
 k get -f maps -o name
 k get cm m1 -o json
 k get cm m1 m2 -o yaml
+k get -f web.yaml -o kyaml | sed '/^  status/,$d'
+k create cm a --from-literal $'no=a\n  "b"\n\n\tc\n' --from-literal $'1=a\nb' --from-literal a.b-= --dry-run=client -o kyaml
 k get cm m1 -o yaml --show-managed-fields
 k get deploy web --subresource scale -o yaml
 k get cm m1 -A
@@ -196,6 +198,8 @@ k get cat tom --template '{{define "t"}}<{{.}}>{{end}}{{template "t" .kind}} {{e
 reworded k get cat tom --template '{{if .a}}'
 reworded k get cat tom --template '{{nonsense}}'
 k describe cm m1
+k describe cm -l set --show-events
+k describe servicecidr/kubernetes ip/10.96.0.1 --show-events=false
 k describe role dep | grep .
 k describe cm -l no=thing
 
@@ -222,6 +226,8 @@ k patch cat tom -p '{}'
 k patch cat tom --subresource status --type merge -p '{"status": {"conditions": [{"type": "Fed", "status": "True"}]}}'
 k patch -f web.yaml --local -p '{"spec": {"template": {"spec": {"containers": [{"name": "b", "image": "c"}]}}}}' -o yaml
 KUBE_EDITOR='sed -i s/v2/v3/' k edit cm m2 && stored cm/m2 .data
+KUBE_EDITOR='sed -i s/True/Unknown/' k edit cat tom --subresource status && stored cat/tom .status
+KUBE_EDITOR='sed -i s/Unknown/True/' k edit cat tom --subresource status
 KUBE_EDITOR=true k edit cm m2
 k set image deploy/web a=a:3
 k set image deploy/web a=a:3
@@ -248,6 +254,9 @@ k scale -f web.yaml --replicas 1 --timeout 2m && stored deploy/web .spec.replica
 k scale deploy --all --replicas 0
 k scale deploy -l no=thing --replicas 0
 yaml autoscale deploy web --min 2 --max 3 --cpu-percent 50
+yaml autoscale deploy web --max 3 --cpu 250 --memory 60%
+yaml autoscale deploy web --max 3 --cpu 70% --memory 1024Mi
+k autoscale deploy web --max 3 --cpu much
 k autoscale deploy web --max 3 --dry-run=server
 k rollout pause deploy/web
 k rollout resume deploy/web
@@ -282,6 +291,7 @@ k logs -l run=talker --tail 2
 k logs -l run=talker -f
 k logs -l no=thing
 k logs missing
+k get pod talker --subresource resize -o name
 k events --for pod/talker --no-headers | grep Started | tr -s ' '
 k events --for pod/talker --types Warning
 k events --types Other
@@ -308,7 +318,8 @@ k api-resources --api-group apps -o wide
 k api-resources --namespaced=false --verbs list,delete -o name
 k api-resources --categories all --sort-by kind --no-headers
 k cluster-info | grep running
-k version -o json | jq .serverVersion
+# kubectl warns if it is two versions older than the server.
+k version -o json 2>/dev/null | jq .serverVersion
 k explain cats
 k explain cats.spec.mood
 k explain cats --recursive

@@ -42,6 +42,11 @@ k delete namespace leaving --wait=false >/dev/null
     deployment hungry 'command: [sh, -c, "x=x; while :; do x=$x$x; done"], resources: {limits: {memory: 16Mi}}'
     deployment class '' 'volumes: [{name: v, persistentVolumeClaim: {claimName: data}}]'
     deployment claim '' 'volumes: [{name: v, persistentVolumeClaim: {claimName: date}}]'
+    object resource.k8s.io/v1/DeviceClass gpu 'spec: {}'
+    for class in gpu tpu; do
+        object resource.k8s.io/v1/ResourceClaimTemplate $class "spec: {spec: {devices: {requests: [{name: a, exactly: {deviceClassName: $class}}]}}}"
+    done
+    for class in gpu tpu npu; do deployment $class '' "resourceClaims: [{name: a, resourceClaimTemplateName: $class}]"; done
     deployment account '' 'serviceAccountName: robot'
     deployment local 'command: [httpd, -f, -p, "127.0.0.1:8080"]'
     for name in limited hooked strict; do deployment $name '' '' "namespace: $name"; done
@@ -66,6 +71,9 @@ deployment/command CannotStart
 deployment/hungry OOMKilled
 deployment/class StorageClassMissing
 deployment/claim ClaimMissing
+deployment/gpu NoDevices
+deployment/tpu DeviceClassMissing
+deployment/npu ClaimMissing
 deployment/account ServiceAccountMissing
 deployment/limited QuotaExceeded
 deployment/hooked WebhookServiceMissing
@@ -88,6 +96,9 @@ causes_agree() {
 echo "== wrong causes"; eventually causes_agree
 echo "== healthy"; mctl why deploy/hello svc/hello; echo $?
 echo "== autoscaler"; is_lost() { mctl why hpa/lost | grep AbleToScale; }; eventually is_lost
+echo "== devices"
+object resource.k8s.io/v1/ResourceSlice empty 'spec: {driver: a.io, allNodes: true, pool: {name: a, resourceSliceCount: 1}}' | k create -f - >/dev/null
+lacks_devices() { mctl why deploy/gpu -o json | grep -o NoFreeDevices; }; eventually lacks_devices
 echo "== former warning"
 uid=$(ingress late hello 80 | k create -f - -o 'jsonpath={.metadata.uid}')
 k patch ingress late --subresource status -p '{"status":{"loadBalancer":{"ingress":[{"ip":"192.0.2.1"}]}}}' >/dev/null

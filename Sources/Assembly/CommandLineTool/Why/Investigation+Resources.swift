@@ -1,0 +1,72 @@
+internal import Documents
+internal import KubernetesAPI
+internal import KubernetesClient
+
+extension Investigation {
+    /// Returns the cause if a pod does not get the resources that its spec has been changed to.
+    static func resize(of pod: Manifest) -> Cause? {
+        let (pending, progress) = (pod.condition("PodResizePending"), pod.condition("PodResizeInProgress"))
+        let node = pod.json.text("spec.nodeName")
+        guard pending["status"] == "True" else {
+            guard progress["reason"] == "Error" else { return nil }
+            return Cause(pod, "ResizeFails", message: "its resize has failed", details: [progress.text("message")])
+        }
+        let isInfeasible = pending["reason"] == "Infeasible"
+        return Cause(
+            pod,
+            isInfeasible ? "ResizeInfeasible" : "ResizeDeferred",
+            message: isInfeasible
+                ? "its resize is impossible on the node \(node), so it keeps its former resources"
+                : "its resize waits for room on the node \(node); ask for less, or move other pods away",
+            details: [pending.text("message")],
+            fix: ["edit", pod.shortTitle, "--subresource=resize"]
+        )
+    }
+
+    /// Returns the cause if a pod cannot be scheduled for want of devices.
+    func devices(of pod: Manifest) async -> Cause? {
+        for entry in pod.json.list("spec.resourceClaims") {
+            let made = pod.json.list("status.resourceClaimStatuses").first { $0["name"] == entry["name"] }
+            let claim = (made ?? entry).text("resourceClaimName")
+            let (kind, name) =
+                claim.isEmpty
+                ? ("ResourceClaimTemplate", entry.text("resourceClaimTemplateName")) : ("ResourceClaim", claim)
+            let type = kind.lowercased() + "s"
+            if await self.evidence.lacks(type, name, in: pod.namespace) {
+                let guess = Self.guess(await self.evidence.similar(type, to: name, in: pod.namespace))
+                return Cause(pod, "ClaimMissing", message: "there is no \(kind) named \(name)\(guess)")
+            }
+            guard let object = await self.evidence.object("resourceclaims", claim, in: pod.namespace),
+                let cause = await self.resourceClaim(object)
+            else { continue }
+            return Cause(pod, "Unschedulable", message: "it waits for devices", causes: [cause])
+        }
+        return nil
+    }
+
+    /// Returns the cause if a ResourceClaim cannot be allocated. One that only waits for its first pod has none.
+    func resourceClaim(_ claim: Manifest) async -> Cause? {
+        guard !claim.json.has("status.allocation") else { return nil }
+        let requests = claim.json.list("spec.devices.requests")
+        let classes = requests.flatMap { [$0["exactly"] ?? $0] + $0.list("firstAvailable") }
+            .compactMap { $0["deviceClassName"]?.string }
+        for name in classes where await self.evidence.lacks("deviceclasses", name) {
+            let guess = Self.guess(await self.evidence.similar("deviceclasses", to: name))
+            return Cause(claim, "DeviceClassMissing", message: "there is no DeviceClass \(name)\(guess)")
+        }
+        let slices = await self.evidence.list("resourceslices")
+        if !requests.isEmpty, slices?.isEmpty == true {
+            return Cause(claim, "NoDevices", message: "no driver has published a device; install one, or check it")
+        }
+        let users = await self.evidence.list("pods", in: claim.namespace)?.filter { pod in
+            let entries = pod.json.list("spec.resourceClaims") + pod.json.list("status.resourceClaimStatuses")
+            return entries.contains { $0.text("resourceClaimName") == claim.name }
+        }
+        let verdicts = users?.map { $0.condition("PodScheduled").text("message").cut(at: " preemption:").head }
+        guard let verdict = verdicts?.first(where: { $0.contains("cannot allocate all claims") }) else { return nil }
+        let message =
+            "no node has enough free devices for the claims of its pod; compare their selectors and counts with "
+            + "`\(MctlCommand.name) get resourceslices -o yaml`"
+        return Cause(claim, "NoFreeDevices", message: message, details: [verdict])
+    }
+}
