@@ -54,8 +54,8 @@ struct AutoscalerTests {
                 annotations?[Self.prefix + "behavior"]?.string
                     == #"{"ScaleUp":{"StabilizationWindowSeconds":0,"SelectPolicy":"Max","Policies":["#
                     + #"{"Type":"Pods","Value":4,"PeriodSeconds":15},{"Type":"Percent","Value":100,"PeriodSeconds":15}"#
-                    + #"]},"ScaleDown":{"StabilizationWindowSeconds":null,"SelectPolicy":"Min","Policies":["#
-                    + #"{"Type":"Pods","Value":1,"PeriodSeconds":60}]}}"#
+                    + #"],"Tolerance":null},"ScaleDown":{"StabilizationWindowSeconds":null,"SelectPolicy":"Min","#
+                    + #""Policies":[{"Type":"Pods","Value":1,"PeriodSeconds":60}],"Tolerance":null}}"#
             )
             #expect(
                 annotations?[Self.prefix + "conditions"]?.string
@@ -85,7 +85,7 @@ struct AutoscalerTests {
         try await TestServer.run { server in
             let body = """
                 {"metadata":{"name":"a","annotations":{"\(Self.prefix)metrics":"nonsense"}},
-                "spec":{"maxReplicas":5,"scaleTargetRef":{"kind":"Deployment","name":"d"}}}
+                "spec":{"maxReplicas":5,"scaleTargetRef":{"apiVersion":"apps/v1","kind":"Deployment","name":"d"}}}
                 """
             #expect(try await server.send("POST", Self.old, body).status == 201)
             let made = try await server.send("GET", Self.new + "/a")

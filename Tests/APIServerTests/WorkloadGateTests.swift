@@ -4,14 +4,15 @@ import Testing
 
 @testable import APIServer
 
-/// The fields of workloads that Kubernetes 1.32 keeps behind feature gates.
+/// The fields of workloads that Kubernetes 1.36 keeps behind feature gates.
 struct WorkloadGateTests {
     @Test(arguments: [false, true]) func minReplicasMayBeZeroBehindItsGate(isOn: Bool) async throws {
         try await TestServer.run {
             $0.features = FeatureGates(isOn ? [.hpaScaleToZero] : [])
         } _: { server in
             let autoscaler = """
-                {"metadata":{"name":"a"},"spec":{"scaleTargetRef":{"kind":"Deployment","name":"a"},
+                {"metadata":{"name":"a"},
+                "spec":{"scaleTargetRef":{"apiVersion":"apps/v1","kind":"Deployment","name":"a"},
                 "minReplicas":0,"maxReplicas":2,"metrics":[{"type":"External",
                 "external":{"metric":{"name":"queue"},"target":{"type":"Value","value":"1"}}}]}}
                 """

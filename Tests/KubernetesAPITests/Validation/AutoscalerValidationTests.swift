@@ -8,7 +8,7 @@ struct AutoscalerValidationTests {
             AutoscalingV2.HorizontalPodAutoscaler.self,
             """
             {"metadata":{"name":"a","namespace":"n"},
-            "spec":{"maxReplicas":2,"scaleTargetRef":{"kind":"Deployment","name":"d"},\(spec)}}
+            "spec":{"maxReplicas":2,"scaleTargetRef":{"apiVersion":"apps/v1","kind":"Deployment","name":"d"},\(spec)}}
             """
         )
     }
@@ -39,9 +39,7 @@ struct AutoscalerValidationTests {
             [
                 ".resource.name: Required value: must specify a resource name",
                 #".resource.target.type: Invalid value: "x": must be either Utilization, Value, or AverageValue"#,
-                ".resource.target.averageValue: Invalid value: resource.Quantity{i:resource.int64Amount{value:-500, "
-                    + #"scale:-3}, d:resource.infDecAmount{Dec:(*inf.Dec)(nil)}, s:"-500m", Format:"DecimalSI"}: "#
-                    + #"must be "#
+                #".resource.target.averageValue: Invalid value: "-500m": must be "#
                     + "positive",
                 ".resource.target.averageUtilization: Invalid value: 0: must be greater than 0",
                 ".resource.target.averageValue: Forbidden: may not set both a target raw value and a target "

@@ -83,7 +83,7 @@ struct OtherValidationTests {
     @Test func serviceAddressesStay() throws {
         let old = #"{\#(Self.metadata),"spec":{"clusterIP":"10.96.0.1","ports":[{"port":80}]}}"#
         let new = old.replacing("10.96.0.1", with: "10.96.0.2")
-        let expected = [#"spec.clusterIPs[0]: Invalid value: []string{"10.96.0.2"}: may not change once set"#]
+        let expected = [#"spec.clusterIPs[0]: Invalid value: ["10.96.0.2"]: may not change once set"#]
         #expect(try updateErrors(CoreV1.Service.self, new, from: old) == expected)
     }
 
@@ -122,7 +122,7 @@ struct OtherValidationTests {
         let moved = good.replacing(#""name":"r""#, with: #""name":"s""#)
         #expect(
             try updateErrors(RBACV1.RoleBinding.self, moved, from: good) == [
-                #"roleRef: Invalid value: rbac.RoleRef{APIGroup:"rbac.authorization.k8s.io", Kind:"Role", Name:"s"}: "#
+                #"roleRef: Invalid value: {"APIGroup":"rbac.authorization.k8s.io","Kind":"Role","Name":"s"}: "#
                     + "cannot change roleRef"
             ]
         )
@@ -153,7 +153,7 @@ struct OtherValidationTests {
     @Test func autoscalersAndClaims() throws {
         let autoscaler = """
             {\(Self.metadata),"spec":{"maxReplicas":2,"minReplicas":3,
-            "scaleTargetRef":{"kind":"Deployment","name":"d"}}}
+            "scaleTargetRef":{"apiVersion":"apps/v1","kind":"Deployment","name":"d"}}}
             """
         #expect(
             try creationErrors(AutoscalingV2.HorizontalPodAutoscaler.self, autoscaler)

@@ -112,7 +112,7 @@ struct PodFieldValidationTests {
     @Test(arguments: [
         (#""os":{"name":"linux"},"hostPID":true"#, []),
         (#""os":{"name":"windows"},"hostPID":false"#, []),
-        (#""os":{}"#, ["spec.os.name: Required value: cannot be empty"]),
+        (#""os":{}"#, ["spec.os.name: Required value"]),
         (#""os":{"name":"x"}"#, [#"spec.os: Unsupported value: "x": supported values: "linux", "windows""#]),
         (
             #""os":{"name":"linux"},"securityContext":{"windowsOptions":{}}"#,

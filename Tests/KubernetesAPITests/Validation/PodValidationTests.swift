@@ -78,7 +78,7 @@ struct PodValidationTests {
             #"{"containers":[{"name":"c","image":"i","env":[{"name":"A","valueFrom":{}}]}]}"#,
             [
                 "spec.containers[0].env[0].valueFrom: Invalid value: \"\": must specify one of: `fieldRef`, "
-                    + "`resourceFieldRef`, `configMapKeyRef` or `secretKeyRef`"
+                    + "`resourceFieldRef`, `configMapKeyRef`, `secretKeyRef` or `fileKeyRef`"
             ]
         ),
         (
