@@ -67,6 +67,12 @@ struct RestartRuleTests {
         #expect(SimulatedPod(stored, runtime: first.runtime).steps.suffix(2) == ["start a#1", "start b#1"])
     }
 
+    @Test func aNodeWithoutTheFeatureRejectsThePod() {
+        let gates = FeatureGates(without: [.restartAllContainersOnContainerExits])
+        #expect(PodAdmission.refusal(of: Self.pod(restartsAll: true), by: gates)?.reason == "PodFeatureUnsupported")
+        #expect(PodAdmission.refusal(of: Self.pod(restartsAll: false), by: gates) == nil)
+    }
+
     @Test func aLostInitContainerStaysCompleted() {
         var pod = SimulatedPod(makePod("a", initial: ["i"]))
         pod.exit("i", code: 0)

@@ -21,6 +21,7 @@ struct PodAdmission: Sendable {
         // Running pods are checked too, because the allow list may have changed when the kubelet restarted.
         if let refusal = self.sysctls.refusal(of: pod) { return refusal }
         guard pod.status.startTime == nil else { return nil }
+        if let refusal = Self.refusal(of: pod, by: self.context.node.features) { return refusal }
         // The runtime is asked rather than the Node, whose status may be that of an earlier kubelet.
         if pod.spec.securityContext?.supplementalGroupsPolicy == .strict,
             (try? await self.context.cri.status())?.features.supplementalGroupsPolicy == false
@@ -41,6 +42,17 @@ struct PodAdmission: Sendable {
             self.context.logger.debug("failed to get Node", metadata: [LogKey.error: "\(error)"])
             return nil
         }
+    }
+
+    /// Returns the reason to reject a pod that needs a feature that is switched off on this node.
+    static func refusal(of pod: CoreV1.Pod, by gates: FeatureGates) -> PodEnd? {
+        if pod.spec.hasPodLevelResources, !gates.has(.podLevelResources) {
+            return .rejection("PodLevelResourcesNotSupported", "PodLevelResources feature gate is disabled")
+        }
+        let missing = DeclaredFeature.needed(toRun: pod.spec).map(\.rawValue).filter { !gates.has(named: $0) }
+        guard !missing.isEmpty else { return nil }
+        let message = "Pod requires node features that are not available: \(missing.joined(separator: ", "))"
+        return .rejection("PodFeatureUnsupported", message)
     }
 
     /// The time for which a static pod waits for an API server that may be away.
