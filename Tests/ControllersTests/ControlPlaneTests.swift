@@ -194,7 +194,47 @@ struct ControlPlaneTests {
                 let second = try await plane.client.get(CoreV1.Pod.self, namespace: "default", name: "second")
                 return second.status.phase == "Running"
             }
+            try await Self.expectAPodToWaitForItsDevice(plane.client)
         }
+    }
+
+    /// An extended resource gets a claim, which is replaced when its device fails. The pod is nominated meanwhile.
+    private static func expectAPodToWaitForItsDevice(_ client: KubernetesClient) async throws {
+        func create<Object: TypedMessage>(_: Object.Type, in namespace: String = "", _ spec: String) async throws {
+            let json = #"{"metadata": {"namespace": "\#(namespace)", "name": "gpu"}, "spec": {\#(spec)}}"#
+            try await client.create(Object(json: Array(json.utf8)))
+        }
+        func pod() async throws -> CoreV1.Pod {
+            try await client.get(CoreV1.Pod.self, namespace: "default", name: "gpu")
+        }
+        let slice = """
+            "driver": "d.io", "allNodes": true, "pool": {"name": "p", "resourceSliceCount": 1},
+            "devices": [{"name": "d", "bindingConditions": ["Up"], "bindingFailureConditions": ["Down"]}]
+            """
+        let containers = #""containers": [{"name": "c", "image": "nginx", "resources": {"limits": {"d.io/gpu": "1"}}}]"#
+        try await create(ResourceV1.ResourceSlice.self, slice)
+        try await create(ResourceV1.DeviceClass.self, #""extendedResourceName": "d.io/gpu""#)
+        try await create(CoreV1.Pod.self, in: "default", containers)
+        var name = ""
+        for condition in ["Down", "Up"] {
+            try await eventually("the pod must wait for a new claim") { [name] in
+                try await pod().status.extendedResourceClaimStatus?.resourceClaimName ?? name != name
+            }
+            let waiting = try await pod()
+            #expect(waiting.spec.nodeName.isEmpty && !waiting.status.nominatedNodeName.isEmpty)
+            name = try #require(waiting.status.extendedResourceClaimStatus?.resourceClaimName)
+            var claim = try await client.get(ResourceV1.ResourceClaim.self, namespace: "default", name: name)
+            let status = """
+                {"driver": "d.io", "pool": "p", "device": "d", "conditions": [{"type": "\(condition)",
+                 "status": "True", "reason": "R", "lastTransitionTime": "2026-01-01T00:00:00Z"}]}
+                """
+            claim.status.devices = [try ResourceV1.AllocatedDeviceStatus(json: Array(status.utf8))]
+            try await client.updateStatus(claim)
+        }
+        try await eventually("the pod must be bound") { try await !pod().spec.nodeName.isEmpty }
+        #expect(try await pod().status.nominatedNodeName.isEmpty)
+        let claims = try await client.list(ResourceV1.ResourceClaim.self, namespace: "default").items
+        #expect(claims.map(\.metadata.name) == [name])
     }
 
     /// The node controllers' account may read no leases, nor write much.

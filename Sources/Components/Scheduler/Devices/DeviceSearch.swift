@@ -35,7 +35,7 @@ struct DeviceSearch {
     /// The number of checks that the search may still make.
     private(set) var steps: Int
     /// The demands of each request, of which one must be met.
-    private let requests: [[Demand]]
+    private var requests: [[Demand]]
     private let usage: DeviceUsage
     private var countersLeft: [DevicePool.Counter: Quantity]
     private var choices: [Choice] = []
@@ -49,6 +49,15 @@ struct DeviceSearch {
         self.usage = usage
         self.countersLeft = countersLeft
         self.steps = steps
+        guard !countersLeft.isEmpty else { return }
+        // Nodes whose counters are used up must not cost the steps that the cycle needs for other nodes.
+        self.requests = requests.map { demands in
+            demands.map { demand in
+                var reduced = demand
+                reduced.candidates.removeAll { !self.hasCounters(for: $0.device) }
+                return reduced
+            }
+        }
     }
 
     /// Returns the devices in the order of the requests; nil if there is no solution.
@@ -92,6 +101,8 @@ struct DeviceSearch {
         from first: Int
     ) throws(AllocationFailure) -> Bool {
         guard missing > 0 else { return try self.meet(request: request + 1) }
+        // This pays for passing over the devices that are already chosen.
+        self.steps -= self.choices.count / 4
         // A candidate is only tried if enough others fit after it, which cuts off most hopeless branches.
         var fitting: [Int] = []
         for index in first..<demand.candidates.count where try self.fits(demand.candidates[index], demand) {
@@ -114,9 +125,7 @@ struct DeviceSearch {
         }
         self.steps -= 1 + device.counters.count + option.constraints.count + holders.count * candidate.share.count
         guard self.steps > 0 else { throw .timeout }
-        guard self.countersNeeded(by: device).allSatisfy({ $0.amount <= self.countersLeft[$0.counter] ?? .zero }) else {
-            return false
-        }
+        guard self.hasCounters(for: device) else { return false }
         if !holders.isEmpty {
             var consumed = self.usage.consumed[device.id] ?? [:]
             for place in holders { consumed.merge(self.choices[place].candidate.share, uniquingKeysWith: +) }
@@ -132,6 +141,10 @@ struct DeviceSearch {
             throw .error("\(option.origin): \(reason)")
         }
         return meetsConstraints
+    }
+
+    private func hasCounters(for device: PublishedDevice) -> Bool {
+        self.countersNeeded(by: device).allSatisfy { $0.amount <= self.countersLeft[$0.counter] ?? .zero }
     }
 
     /// A device takes from the counters once, however many requests have it.
