@@ -1,4 +1,4 @@
-/// The roles and bindings that Kubernetes v1.32.13 makes at its start, and metrics-server's role for readers: kind,
+/// The roles and bindings that Kubernetes v1.36.2 makes at its start, and metrics-server's role for readers: kind,
 /// name, and a fingerprint of all they say.
 enum BootstrapRoles {
     static let table = """
@@ -6,8 +6,8 @@ enum BootstrapRoles {
         ClusterRole cluster-admin 883249ec38efe1e2
         ClusterRole edit 3473eded01e21d74
         ClusterRole system:aggregate-to-admin 3c23aa2a3d00b27c
-        ClusterRole system:aggregate-to-edit 7910c0dc5cdf4d72
-        ClusterRole system:aggregate-to-view 2b4563e0caa084e6
+        ClusterRole system:aggregate-to-edit 062afdf01c2f8d9c
+        ClusterRole system:aggregate-to-view 95ca9a24180bd7e8
         ClusterRole system:aggregated-metrics-reader d010f62863ee0aed
         ClusterRole system:auth-delegator 24ca9ccf8008d69a
         ClusterRole system:basic-user 824191763414a6f5
@@ -23,45 +23,50 @@ enum BootstrapRoles {
         ClusterRole system:controller:cronjob-controller 14ef3778ddd611fb
         ClusterRole system:controller:daemon-set-controller 7338f5ff82243b59
         ClusterRole system:controller:deployment-controller 559ec374e8b6645e
+        ClusterRole system:controller:device-taint-eviction-controller d57f3d9358c58c69
         ClusterRole system:controller:disruption-controller b679c628590821cb
         ClusterRole system:controller:endpoint-controller 1b28e4eff60a4ac1
         ClusterRole system:controller:endpointslice-controller 2128f1127288f5e4
         ClusterRole system:controller:endpointslicemirroring-controller f5172d5e867bbdf7
         ClusterRole system:controller:ephemeral-volume-controller a86b9c65993103c6
-        ClusterRole system:controller:expand-controller 2c639b6299605619
+        ClusterRole system:controller:expand-controller 100b674daf115922
         ClusterRole system:controller:generic-garbage-collector a837e102bb0d853b
         ClusterRole system:controller:horizontal-pod-autoscaler 21d9ee5a926b86f5
         ClusterRole system:controller:job-controller 54000c1a2866fd02
         ClusterRole system:controller:legacy-service-account-token-cleaner eeaa00f5488b4eb0
         ClusterRole system:controller:namespace-controller 50b1e6f1b6fa5fc0
         ClusterRole system:controller:node-controller 1f89997955c76c7b
-        ClusterRole system:controller:persistent-volume-binder 668d626c579cfeb0
+        ClusterRole system:controller:persistent-volume-binder 21412f28d40cbedb
         ClusterRole system:controller:pod-garbage-collector 51860b91a0155868
         ClusterRole system:controller:pv-protection-controller 40454741c0ea1efd
-        ClusterRole system:controller:pvc-protection-controller c879611b539ec71f
+        ClusterRole system:controller:pvc-protection-controller 64b7398935670e36
         ClusterRole system:controller:replicaset-controller 3dfcf06fd6f85087
         ClusterRole system:controller:replication-controller 947b681e876a87ae
+        ClusterRole system:controller:resource-claim-controller 92ca351afc19797e
         ClusterRole system:controller:resourcequota-controller 0999aa7c69877c13
         ClusterRole system:controller:root-ca-cert-publisher e42c811ad368548d
         ClusterRole system:controller:route-controller f48c135b75cf9934
+        ClusterRole system:controller:selinux-warning-controller 4ab4e422fe836ad2
         ClusterRole system:controller:service-account-controller ba9770efcdc9f6c6
+        ClusterRole system:controller:service-cidrs-controller c72c496cf2d8d537
         ClusterRole system:controller:service-controller cc4accc464cfd77c
-        ClusterRole system:controller:statefulset-controller 5887a46a1002eecc
+        ClusterRole system:controller:statefulset-controller 43432a2b9e53eac4
         ClusterRole system:controller:ttl-after-finished-controller 719df74a5e090a3c
         ClusterRole system:controller:ttl-controller ab65e5b23bd89d3a
         ClusterRole system:controller:validatingadmissionpolicy-status-controller ca6a22fa4e2da90d
+        ClusterRole system:controller:volumeattributesclass-protection-controller bd074a7e5faebf46
         ClusterRole system:discovery 1c3078d129f5f43c
         ClusterRole system:heapster ab590989509ec57b
         ClusterRole system:kube-aggregator 40e86c073df0daaa
         ClusterRole system:kube-controller-manager f2e0460ca5862138
         ClusterRole system:kube-dns 2b9bcd97056d8b36
-        ClusterRole system:kube-scheduler 7b4c374f5241260c
-        ClusterRole system:kubelet-api-admin 3efeb2c11a3b048c
-        ClusterRole system:monitoring 856dfb37f8448607
-        ClusterRole system:node c1d1acdaeadd8c2a
+        ClusterRole system:kube-scheduler 085a6b03240f148e
+        ClusterRole system:kubelet-api-admin 9ad01de42496c67b
+        ClusterRole system:monitoring f152e5fbcaca6297
+        ClusterRole system:node 289a8b4ded37a35c
         ClusterRole system:node-bootstrapper dec4b3a491ddcced
         ClusterRole system:node-problem-detector f3e70f77533007fb
-        ClusterRole system:node-proxier 40872915bb29484a
+        ClusterRole system:node-proxier 41b4e505f8259259
         ClusterRole system:persistent-volume-provisioner 849e9e7bbd1d276a
         ClusterRole system:public-info-viewer 7fd99b97adcc704f
         ClusterRole system:service-account-issuer-discovery 0725ee9ec84e3faa
@@ -75,6 +80,7 @@ enum BootstrapRoles {
         ClusterRoleBinding system:controller:cronjob-controller a1bf9a85fdb1afa7
         ClusterRoleBinding system:controller:daemon-set-controller 3e70e072b8982419
         ClusterRoleBinding system:controller:deployment-controller c04b5ab13c2ca791
+        ClusterRoleBinding system:controller:device-taint-eviction-controller 276d4c8b45e60e7f
         ClusterRoleBinding system:controller:disruption-controller 3d756a57f1d6b529
         ClusterRoleBinding system:controller:endpoint-controller ee9f3679e53e6e35
         ClusterRoleBinding system:controller:endpointslice-controller 7bf12b1e00c8aaeb
@@ -93,15 +99,19 @@ enum BootstrapRoles {
         ClusterRoleBinding system:controller:pvc-protection-controller 09b9e3939747a619
         ClusterRoleBinding system:controller:replicaset-controller f8c0c3632546ed57
         ClusterRoleBinding system:controller:replication-controller 98188901e3c86edf
+        ClusterRoleBinding system:controller:resource-claim-controller baaa8bd30b870b45
         ClusterRoleBinding system:controller:resourcequota-controller e410f2d09123fc77
         ClusterRoleBinding system:controller:root-ca-cert-publisher 4633db1e55be5873
         ClusterRoleBinding system:controller:route-controller 7c84d2f16f8cd347
+        ClusterRoleBinding system:controller:selinux-warning-controller 0b4f61cfa4e18f7b
         ClusterRoleBinding system:controller:service-account-controller 829703fe3d6d472f
+        ClusterRoleBinding system:controller:service-cidrs-controller 0ea5e98f5427f14f
         ClusterRoleBinding system:controller:service-controller 7b4e7340c6bc8027
         ClusterRoleBinding system:controller:statefulset-controller 6118d3dfcd2ed6b7
         ClusterRoleBinding system:controller:ttl-after-finished-controller 364f57501bb593d7
         ClusterRoleBinding system:controller:ttl-controller ed0f36bf6ea94c97
         ClusterRoleBinding system:controller:validatingadmissionpolicy-status-controller 78a489d01e4babe5
+        ClusterRoleBinding system:controller:volumeattributesclass-protection-controller 4c810bdf94109b0d
         ClusterRoleBinding system:discovery 99e833df1e09903e
         ClusterRoleBinding system:kube-controller-manager 6f66bdd115d5866f
         ClusterRoleBinding system:kube-dns 0e64548d2e4475fd
@@ -114,8 +124,8 @@ enum BootstrapRoles {
         ClusterRoleBinding system:volume-scheduler 4e95cbc1023914d6
         Role kube-public/system:controller:bootstrap-signer df21d8b85a9924a9
         Role kube-system/extension-apiserver-authentication-reader 8780e9effd8897a5
-        Role kube-system/system::leader-locking-kube-controller-manager 1fbfbe18fc2e847d
-        Role kube-system/system::leader-locking-kube-scheduler 0a30d6fe0e72ad36
+        Role kube-system/system::leader-locking-kube-controller-manager e6afc22c545f1047
+        Role kube-system/system::leader-locking-kube-scheduler e6afc22c545f1047
         Role kube-system/system:controller:bootstrap-signer dbdd057367b24f4f
         Role kube-system/system:controller:cloud-provider 6d2bc393c1c1e755
         Role kube-system/system:controller:token-cleaner 043a7dd994ae6b70

@@ -8,13 +8,17 @@ import Wire
 struct RoleTableTests {
     /// Resources that Kubernetes' roles name and no API path serves.
     private static let unserved: [String: Set<String>] = [
-        "": ["endpoints/restricted", "nodes/log", "nodes/metrics", "nodes/stats"],
+        "": [
+            "endpoints/restricted", "nodes/configz", "nodes/healthz", "nodes/log", "nodes/metrics", "nodes/pods",
+            "nodes/stats",
+        ],
         "*": ["*/scale"],
         "apps": ["deployments/rollback"],
         "certificates.k8s.io": [
             "certificatesigningrequests/nodeclient", "certificatesigningrequests/selfnodeclient", "signers",
         ],
         "coordination.k8s.io": ["leasecandidates"],
+        "resource.k8s.io": ["resourceclaims/binding"],
     ]
 
     private let table = RoleTable.builtIn

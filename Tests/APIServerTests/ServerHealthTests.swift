@@ -64,6 +64,9 @@ struct ServerHealthTests {
             // No client has asked for this check, so the scrape itself has run it.
             #expect(indicators.contains(#"kubernetes_healthchecks_total{name="log",status="success",type="readyz"} 1"#))
             #expect(!indicators.contains("nothing"))
+            let status = try await server.send("GET", "/statusz").text
+            #expect(status.contains("Paths: /flagz /healthz /livez /metrics /readyz /version\n"))
+            #expect(try await server.send("GET", "/version")["minCompatibilityMinor"] == "35")
         }
     }
 
@@ -95,6 +98,7 @@ struct ServerHealthTests {
             for line in [
                 "# TYPE apiserver_request_duration_seconds histogram",
                 #"apiserver_current_inflight_requests{request_kind="readOnly"} 1"#,
+                #"apiserver_resource_objects{group="",resource="namespaces"} "#,
                 #"apiserver_storage_objects{resource="namespaces"} "#,
                 #"apiserver_flowcontrol_nominal_limit_seats{priority_level="workload-low"} 245"#,
                 "# TYPE apiserver_request_sli_duration_seconds histogram",

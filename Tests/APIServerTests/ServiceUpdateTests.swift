@@ -58,7 +58,7 @@ struct ServiceUpdateTests {
             let refused = try await server.mergePatch(Self.services + "/turn", change)
             #expect(
                 refused["message"]?.string
-                    == #"Service "turn" is invalid: spec.clusterIPs[0]: Invalid value: []string{"\#(address)"}: "#
+                    == #"Service "turn" is invalid: spec.clusterIPs[0]: Invalid value: ["\#(address)"]: "#
                     + "may not change once set"
             )
         }

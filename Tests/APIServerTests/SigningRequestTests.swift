@@ -37,7 +37,7 @@ struct SigningRequestTests {
         let cases: [(String, String)] = [
             (
                 Self.body("no"),
-                "spec.request: Invalid value: []byte{0x6e, 0x6f}: PEM block type must be CERTIFICATE REQUEST"
+                "spec.request: Invalid value: \"bm8=\": PEM block type must be CERTIFICATE REQUEST"
             ),
             (Self.body(pem, usages: "[]"), "spec.usages: Required value"),
             (

@@ -206,10 +206,7 @@ struct WatchTests {
             let bookmark = try await events.next()
             #expect(bookmark["type"] == "BOOKMARK")
             let annotations = bookmark["object"]?["metadata"]?["annotations"]
-            #expect(annotations?["k8s.io/initial-events-end"] == "true")
-            let blueprint = annotations?["kubernetes.io/initial-events-list-blueprint"]?.string ?? ""
-            let list = #"{"kind":"ConfigMapList","apiVersion":"v1","metadata":{},"items":null}"#
-            #expect(Base64.decode(blueprint).bytes == Array((list + "\n").utf8))
+            #expect(annotations == ["k8s.io/initial-events-end": "true"])
         }
     }
 

@@ -19,7 +19,7 @@ struct WriteOptionsTests {
         Case(
             method: "POST",
             query: "dryRun=Some",
-            message: #"CreateOptions.meta.k8s.io "" is invalid: dryRun: Unsupported value: []string{"Some"}: "#
+            message: #"CreateOptions.meta.k8s.io "" is invalid: dryRun: Unsupported value: ["Some"]: "#
                 + #"supported values: "All""#,
             field: "dryRun"
         ),

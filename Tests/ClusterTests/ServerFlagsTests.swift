@@ -26,6 +26,7 @@ struct ServerFlagsTests {
         )
         #expect(changed.path == "/a")
         #expect(changed.sizeBytesMax == 1 << 20)
+        #expect(try self.audit("--audit-log-maxsize=0")?.sizeBytesMax == 0)
         #expect(changed.ageDaysMax == 0)
         #expect(changed.policy == usual.policy)
         #expect(changed.backupsMax == usual.backupsMax)

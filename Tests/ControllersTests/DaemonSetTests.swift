@@ -86,7 +86,7 @@ struct DaemonSetTests {
         let data = String(decoding: revisions[0].data.raw, as: UTF8.self)
         // As Go writes maps: kubectl compares the bytes.
         let expected =
-            #"{"spec":{"template":{"$patch":"replace","metadata":{"creationTimestamp":null,"labels":{"app":"agent"}},"#
+            #"{"spec":{"template":{"$patch":"replace","metadata":{"labels":{"app":"agent"}},"#
             + #""spec":{"containers":[{"image":"agent:1","name":"","resources":{}}]}}}}"#
         #expect(data == expected)
         // Back again: the first revision is now the latest.

@@ -43,7 +43,7 @@ struct ProtobufJSONTests {
         let bytes = first.protobuf() + second.protobuf()
         let text = Self.text(ProtobufJSONEncoder.encode(CoreV1.Pod.schema, bytes[...]))
         let metadata =
-            #"{"name":"é\u2028\u003c","resourceVersion":"7","creationTimestamp":null,"labels":{"a":"2","b":"1"}}"#
+            #"{"name":"é\u2028\u003c","resourceVersion":"7","labels":{"a":"2","b":"1"}}"#
         #expect(text.hasPrefix(#"{"kind":"Pod","apiVersion":"v1","metadata":"# + metadata))
     }
 
@@ -55,7 +55,7 @@ struct ProtobufJSONTests {
         #expect(read == pod.underlying)
         for json in [ProtobufJSONEncoder.encode(CoreV1.Pod.schema, bytes[...]), MessageJSONEncoder.encode(read)] {
             #expect(Self.text(json).contains(#""startTime":"1970-01-01T00:00:00Z""#))
-            #expect(Self.text(json).contains(#""creationTimestamp":null"#))
+            #expect(!Self.text(json).contains("creationTimestamp"))
         }
     }
 

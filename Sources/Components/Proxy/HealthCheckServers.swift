@@ -66,7 +66,7 @@ final class HealthCheckServers: Sendable {
         await withTaskGroup(of: Void.self) { group in
             group.addTask { for await _ in end {} }
             group.addTask {
-                await self.serve(port) { _ in
+                await self.serve(port) { _, _ in
                     self.state.withLock { $0.checks[port] }?.answer(isProxyHealthy: self.isProxyHealthy())
                 }
             }
@@ -78,9 +78,9 @@ final class HealthCheckServers: Sendable {
         self.wakeup.signal()
     }
 
-    /// Serves a port until cancelled, answering by the request's path. Retries while the port is in use.
-    func serve(_ port: UInt16, host: String? = nil, answer: @escaping @Sendable (String) -> PageServer.Page?) async {
-        let server = PageServer(at: [.tcp(host: host ?? self.host, port: Int(port))]) { path, _ in answer(path) }
+    /// Serves a port until cancelled. Retries while the port is in use.
+    func serve(_ port: UInt16, host: String? = nil, answer: @escaping PageServer.Answer) async {
+        let server = PageServer(at: [.tcp(host: host ?? self.host, port: Int(port))], answer: answer)
         await server.run(clock: self.clock, logger: self.logger)
     }
 }

@@ -1,6 +1,7 @@
 import Core
 import Documents
 import Identity
+import TestSupport
 import Testing
 import Transport
 
@@ -65,7 +66,27 @@ struct CustomConversionTests {
                 let list = try await server.send("GET", self.other)
                 #expect(list["items.0.spec"] == ["picture": "q"])
                 #expect(list["items.0.apiVersion"] == "stable.example.com/v2")
+                try await self.changeStorageVersion(server)
             }
+        }
+    }
+
+    /// A write that changes nothing stores the object again only if the storage version has changed.
+    private func changeStorageVersion(_ server: TestServer) async throws {
+        let (path, version) = (self.other + "/a", "metadata.resourceVersion")
+        let before = try await server.mergePatch(path, "{}")[version]
+        #expect(try await server.mergePatch(path, "{}")[version] == before)
+        let definition = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions/crontabs.stable.example.com"
+        let versions = (try await server.send("GET", definition)["spec.versions"]?.array ?? []).map { version in
+            var members = version.object ?? [:]
+            members["storage"] = .bool(version["name"] == "v2")
+            return JSONValue.object(members)
+        }
+        let patch: JSONValue = ["spec": ["versions": .array(versions)]]
+        try #require(try await server.mergePatch(definition, patch.text).status == 200)
+        try await eventually {
+            let answer = try await server.mergePatch(path, "{}")
+            return answer.status == 200 && answer[version] != before
         }
     }
 

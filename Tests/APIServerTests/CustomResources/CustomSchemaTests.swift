@@ -113,7 +113,7 @@ struct CustomSchemaTests {
             )
             #expect(
                 try await self.causes(server, "{\(cron),\"ports\":[{\"name\":\"a\"},{\"name\":\"a\"}]}") == [
-                    #"spec.ports[1]: Duplicate value: map[string]interface {}{"name":"a"}"#
+                    #"spec.ports[1]: Duplicate value: {"name":"a"}"#
                 ]
             )
             #expect(

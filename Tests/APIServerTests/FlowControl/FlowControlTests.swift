@@ -16,9 +16,9 @@ struct FlowControlTests {
             let names = schemas["items"]?.array?.compactMap { $0["metadata"]?["name"]?.string }.sorted()
             #expect(
                 names == [
-                    "catch-all", "endpoint-controller", "exempt", "global-default", "kube-controller-manager",
+                    "catch-all", "exempt", "global-default", "kube-controller-manager",
                     "kube-scheduler", "kube-system-service-accounts", "probes", "service-accounts",
-                    "system-leader-election", "system-node-high", "system-nodes", "workload-leader-election",
+                    "system-leader-election", "system-node-high", "system-nodes",
                 ]
             )
             let levels = try await server.send("GET", self.group + "/prioritylevelconfigurations")
@@ -32,6 +32,24 @@ struct FlowControlTests {
                 let schema = try await server.send("GET", path)
                 return schema["status.conditions.0.reason"] == "Found"
             }
+        }
+    }
+
+    @Test func formerDefaultsGoUnlessTakenOver() async throws {
+        let (store, schemas) = (MemoryStore(), self.group + "/flowschemas")
+        try await TestServer.run(store: store) { server in
+            for (name, follows) in [("endpoint-controller", false), ("workload-leader-election", true)] {
+                let schema = """
+                    {"metadata":{"name":"\(name)","annotations":{"apf.kubernetes.io/autoupdate-spec":"\(follows)"}},
+                    "spec":{"priorityLevelConfiguration":{"name":"workload-high"}}}
+                    """
+                let created = try await server.send("POST", schemas, schema)
+                #expect(created.status == 201)
+            }
+        }
+        try await TestServer.run(store: store) { server in
+            try await eventually { try await server.send("GET", schemas + "/workload-leader-election").status == 404 }
+            #expect(try await server.send("GET", schemas + "/endpoint-controller").status == 200)
         }
     }
 

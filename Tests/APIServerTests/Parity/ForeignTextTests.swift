@@ -5,7 +5,7 @@ import Testing
 import Transport
 
 /// Puts combining, prepending and canonically equivalent characters into every string and map key of the common kinds,
-/// and holds our verdicts against those that kube-apiserver 1.32 gave (`Transcripts/README.md`).
+/// and holds our verdicts against those that kube-apiserver 1.36 gave (`Transcripts/README.md`).
 struct ForeignTextTests {
     /// A way to change one string of an object.
     private enum Mutation: String, CaseIterable {
@@ -52,7 +52,7 @@ struct ForeignTextTests {
     ]
 
     private static let maps = ["labels", "annotations", "matchLabels", "nodeSelector", "data", "parameters"]
-    private static let folder = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "Transcripts")
+    private static let folder = ParityRecording.folder
     private static let verdicts = Self.folder.appending(path: "foreign-text.verdicts")
 
     @Test func verdictsAreTheOriginals() async throws {

@@ -10,11 +10,13 @@ struct ParityRecording {
         var deviation: String?
     }
 
+    static let folder = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "Transcripts")
+
     var exchanges: [Exchange] = []
     private let file: URL
 
     init(_ name: String) throws {
-        self.file = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "Transcripts/\(name).txt")
+        self.file = Self.folder.appending(path: "\(name).txt")
         for line in try Data(contentsOf: self.file).split(separator: UInt8(ascii: "\n")) {
             let (rest, last) = (Array(line.dropFirst(2)), self.exchanges.count - 1)
             switch line.first {
@@ -23,6 +25,12 @@ struct ParityRecording {
             default: self.exchanges.append(Exchange(request: String(decoding: line, as: UTF8.self)))
             }
         }
+    }
+
+    /// The names of all transcripts.
+    static func names() throws -> [String] {
+        try FileManager.default.contentsOfDirectory(atPath: Self.folder.path)
+            .filter { $0.hasSuffix(".txt") }.map { String($0.dropLast(".txt".count)) }.sorted()
     }
 
     func write() throws {

@@ -5,12 +5,9 @@ import KubernetesAPI
 import Testing
 import Transport
 
-/// Holds our answers against those that kube-apiserver 1.32 gave to the same requests (`Transcripts/README.md`).
+/// Holds our answers against those that kube-apiserver 1.36 gave to the same requests (`Transcripts/README.md`).
 struct ParityTests {
-    @Test(arguments: [
-        "kinds", "fields", "manifests", "reads", "writes", "patches", "subresources", "custom", "schemas", "watches",
-        "families", "gated", "unicode",
-    ])
+    @Test(arguments: try ParityRecording.names())
     func answersAreTheOriginals(name: String) async throws {
         var transcript = try ParityRecording(name)
         if let original = try ParityClient.original() { try await Self.record(&transcript, from: original) }
@@ -20,7 +17,7 @@ struct ParityTests {
             $0.serviceAccountKey = key
             if name == "families" { $0.serviceCIDRs = ["fd00:96::/108", "10.96.0.0/12"] }
             guard name == "gated" else { return }
-            $0.features = FeatureGates([.clusterTrustBundle, .clusterTrustBundleProjection, .volumeAttributesClass])
+            $0.features = FeatureGates([.clusterTrustBundle, .clusterTrustBundleProjection, .storageVersionMigrator])
         } _: { [transcript] server in
             var client = try ParityClient(client: server.admin)
             for exchange in transcript.exchanges {

@@ -68,9 +68,7 @@ struct PythonWatchTests {
         resumed [('ADDED', 'V1ConfigMap', 'w2'), ('MODIFIED', 'V1ConfigMap', 'w2'), ('DELETED', 'V1ConfigMap', 'w1')]
         left [('DELETED', 'V1ConfigMap', 'w2')]
         initial ADDED ConfigMap w2 None
-        initial BOOKMARK ConfigMap None {'k8s.io/initial-events-end': 'true', \##
-        'kubernetes.io/initial-events-list-blueprint': \##
-        'eyJraW5kIjoiQ29uZmlnTWFwTGlzdCIsImFwaVZlcnNpb24iOiJ2MSIsIm1ldGFkYXRhIjp7fSwiaXRlbXMiOm51bGx9Cg=='}
+        initial BOOKMARK ConfigMap None {'k8s.io/initial-events-end': 'true'}
         pretty ADDED
         match 422 Unprocessable Entity ListOptions.meta.k8s.io "" is invalid: resourceVersionMatch: Forbidden: \##
         resourceVersionMatch is forbidden for watch unless sendInitialEvents is provided

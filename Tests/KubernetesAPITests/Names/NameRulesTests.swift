@@ -20,7 +20,8 @@ struct NameRulesTests {
             + "'[a-z0-9]([-a-z0-9]*[a-z0-9])?')"
         #expect(NameRules.dnsLabel("A") == [label])
         #expect(NameRules.dnsLabel("a.b") == ["must not contain dots"])
-        #expect(NameRules.dnsLabel(String(repeating: "a", count: 64)) == ["must be no more than 63 bytes"])
+        #expect(NameRules.dnsLabel(String(repeating: "a", count: 64)) == ["must be no more than 63 characters"])
+        #expect(NameRules.labelValue(String(repeating: "a", count: 64)) == ["must be no more than 63 bytes"])
         let subdomain =
             "a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '-' or '.', "
             + "and must start and end with an alphanumeric character (e.g. 'example.com', regex used for validation is "

@@ -6,8 +6,8 @@ struct ResourceRegistryTests {
     let registry = ResourceRegistry.builtIn
 
     @Test func everyResourceOfTheTableIsThere() {
-        #expect(self.registry.resources.count == 61)
-        #expect(self.registry.groups.count == 22)
+        #expect(self.registry.resources.count == 70)
+        #expect(self.registry.groups.count == 23)
         #expect(self.registry.resources.filter { $0.listKind.isEmpty }.allSatisfy { $0.listSchema == nil })
         #expect(self.registry.resources.filter { !$0.listKind.isEmpty }.allSatisfy { $0.listSchema != nil })
     }

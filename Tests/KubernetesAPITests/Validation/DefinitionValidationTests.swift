@@ -21,7 +21,7 @@ struct DefinitionValidationTests {
         (
             #"["v2"]"#,
             [
-                #"spec.conversion.conversionReviewVersions: Invalid value: []string{"v2"}: must include at least one "#
+                #"spec.conversion.conversionReviewVersions: Invalid value: ["v2"]: must include at least one "#
                     + "of v1, v1beta1"
             ]
         ),

@@ -12,7 +12,7 @@ struct FlowControlValidationTests {
             [
                 "spec.matchingPrecedence: Invalid value: 1: only the schema named 'exempt' may have "
                     + "matchingPrecedence 1",
-                #"spec.distinguisherMethod.type: Unsupported value: flowcontrol.FlowDistinguisherMethod{Type:"x"}: "#
+                #"spec.distinguisherMethod.type: Unsupported value: {"Type":"x"}: "#
                     + #"supported values: "ByNamespace", "ByUser""#,
                 "spec.priorityLevelConfiguration.name: Required value: must reference a priority level",
             ]
@@ -47,7 +47,7 @@ struct FlowControlValidationTests {
                 ".subjects[0].user: Required value: user is required when subject kind is 'User'",
                 ".subjects[0].group: Forbidden: group is forbidden when subject kind is not 'Group'",
                 #".subjects[1].kind: Unsupported value: "x": supported values: "Group", "ServiceAccount", "User""#,
-                #".nonResourceRules[0].verbs: Unsupported value: []string{"x"}: supported values: "create", "delete", "#
+                #".nonResourceRules[0].verbs: Unsupported value: ["x"]: supported values: "create", "delete", "#
                     + #""deletecollection", "get", "list", "patch", "proxy", "update", "watch""#,
                 #".nonResourceRules[0].nonResourceURLs[0]: Invalid value: "a": must start with slash"#,
                 #".nonResourceRules[0].nonResourceURLs[1]: Invalid value: "/a*": wildcard can only do suffix matching"#,
@@ -57,7 +57,7 @@ struct FlowControlValidationTests {
         (
             #"{\#(Self.user),"resourceRules":[{"verbs":["*","get"],"resources":["*"]}]}"#,
             [
-                #".resourceRules[0].verbs: Invalid value: []string{"*", "get"}: if '*' is present, must not "#
+                #".resourceRules[0].verbs: Invalid value: ["*","get"]: if '*' is present, must not "#
                     + #"specify other "#
                     + "verbs",
                 ".resourceRules[0].apiGroups: Required value: resource rules must supply at least one api group",

@@ -37,7 +37,7 @@ struct GatedPodTests {
         #expect(try self.errors(#","nodeSelector":{"a":"b"}"#, from: "") == [])
         #expect(
             try self.errors(#","nodeSelector":{"a":"c"}"#, from: old) == [
-                #"spec.nodeSelector: Invalid value: map[string]string{"a":"c"}: only additions to spec.nodeSelector "#
+                #"spec.nodeSelector: Invalid value: {"a":"c"}: only additions to spec.nodeSelector "#
                     + "are allowed (no mutations or deletions)"
             ]
         )
@@ -54,15 +54,15 @@ struct GatedPodTests {
         let place = "spec.affinity.nodeAffinity.\(Self.terms).nodeSelectorTerms"
         #expect(
             try self.errors(old, from: narrower) == [
-                "\(place)[0]: Invalid value: core.NodeSelectorTerm{MatchExpressions:[]core.NodeSelectorRequirement{"
-                    + #"core.NodeSelectorRequirement{Key:"a", Operator:"In", Values:[]string{"b"}}}, "#
-                    + "MatchFields:[]core.NodeSelectorRequirement(nil)}: only additions are allowed "
+                "\(place)[0]: Invalid value: "
+                    + #"{"MatchExpressions":[{"Key":"a","Operator":"In","Values":["b"]}],"MatchFields":null}: "#
+                    + "only additions are allowed "
                     + "(no mutations or deletions)"
             ]
         )
         #expect(
             try self.errors("", from: old) == [
-                "\(place): Invalid value: []core.NodeSelectorTerm(nil): no additions/deletions to non-empty "
+                "\(place): Invalid value: null: no additions/deletions to non-empty "
                     + "NodeSelectorTerms list are allowed"
             ]
         )

@@ -4,7 +4,7 @@ import Testing
 /// Quotas, limits, network policies, classes of storage, and fields that are fixed, in Kubernetes' words.
 struct LimitValidationTests {
     private static let metadata = #""metadata":{"name":"x","namespace":"n","resourceVersion":"1"}"#
-    private static let bothScopes = #"[]core.ResourceQuotaScope{"BestEffort", "NotBestEffort"}"#
+    private static let bothScopes = #"["BestEffort","NotBestEffort"]"#
     private static let global = #""metadata":{"name":"x","resourceVersion":"1"}"#
 
     @Test(arguments: [

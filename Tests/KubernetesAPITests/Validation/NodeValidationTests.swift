@@ -12,8 +12,8 @@ struct NodeValidationTests {
         (
             #""taints":[{"key":"a","effect":"NoSchedule"},{"key":"a","value":"b","effect":"NoSchedule"}]"#,
             [
-                #"metadata.taints[1]: Duplicate value: core.Taint{Key:"a", Value:"b", Effect:"NoSchedule", "#
-                    + "TimeAdded:(*v1.Time)(nil)}: taints must be unique by key and effect pair"
+                #"metadata.taints[1]: Duplicate value: {"Key":"a","Value":"b","Effect":"NoSchedule","TimeAdded":"#
+                    + "null}: taints must be unique by key and effect pair"
             ]
         ),
         (
@@ -28,7 +28,7 @@ struct NodeValidationTests {
         (
             #""podCIDRs":["10.0.0.0/24","10.0.1.0/24"]"#,
             [
-                #"spec.podCIDRs: Invalid value: []string{"10.0.0.0/24", "10.0.1.0/24"}: may specify no more "#
+                #"spec.podCIDRs: Invalid value: ["10.0.0.0/24","10.0.1.0/24"]: may specify no more "#
                     + #"than one CIDR "#
                     + "for each IP family"
             ]

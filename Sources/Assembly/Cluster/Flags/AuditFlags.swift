@@ -11,7 +11,7 @@ struct AuditFlags: ParsableArguments {
     @Option(help: "The audit policy, a file of kind Policy of audit.k8s.io/v1: which requests are logged.")
     var auditPolicyFile: String?
     @Option(help: "Path of the audit log; \"-\" for standard output, empty for no log.") var auditLogPath: String?
-    @Option(help: "Size in megabytes at which the audit log is rotated; 0 for 100.") var auditLogMaxsize: Int?
+    @Option(help: "Size in megabytes at which the audit log is rotated; 0 for never.") var auditLogMaxsize: Int?
     @Option(help: "Number of rotated audit logs to keep; 0 for all.") var auditLogMaxbackup: Int?
     @Option(help: "Days to keep rotated audit logs; 0 for no limit.") var auditLogMaxage: Int?
     @Option(help: "The format of the audit log: json.") var auditLogFormat = "json"
@@ -36,7 +36,7 @@ struct AuditFlags: ParsableArguments {
         var audit = defaults ?? APIServer.AuditConfiguration(policy: policy, path: path)
         audit.policy = policy
         audit.path = path
-        if let size = self.auditLogMaxsize { audit.sizeBytesMax = (size > 0 ? min(size, 1 << 40) : 100) << 20 }
+        if let size = self.auditLogMaxsize { audit.sizeBytesMax = min(size, 1 << 40) << 20 }
         if let count = self.auditLogMaxbackup { audit.backupsMax = count }
         if let days = self.auditLogMaxage { audit.ageDaysMax = min(days, Self.ageDaysMax) }
         return audit

@@ -8,21 +8,28 @@ package import Transport
 internal import Wire
 
 /// The secure port of the scheduler or the controller manager. Anybody may ask for its health, and those whom the API
-/// server allows the non-resource URL may read its metrics.
+/// server allows the non-resource URL may read its metrics, status and flags.
 package struct ComponentServer: Sendable {
     /// The port of kube-controller-manager.
     package static let controllerManagerPort = 10257
     /// The port of kube-scheduler.
     package static let schedulerPort = 10259
 
+    private static let healthPaths = ["/healthz", "/livez", "/readyz"]
+    private static let guardedPaths = ["/metrics", "/metrics/slis"] + ComponentPages.paths
+
+    private let pages: ComponentPages
     private let registry: MetricRegistry
     private let health = HealthMetrics()
     private let reviewer: AccessReviewer
     private let clock: any WallClock
     private let logger: Logger
 
-    /// - Parameter client: the component's client, which holds its metrics and may create reviews.
-    package init(client: KubernetesClient, clock: any WallClock, logger: Logger) {
+    /// - Parameters:
+    ///   - name: the component's name in Kubernetes.
+    ///   - client: the component's client, which holds its metrics and may create reviews.
+    package init(name: String, client: KubernetesClient, clock: any WallClock, logger: Logger) {
+        self.pages = ComponentPages(name: name, paths: Self.healthPaths + ["/metrics"], clock: clock)
         self.registry = client.metrics
         self.reviewer = AccessReviewer(client: client, clock: clock, logger: logger)
         self.clock = clock
@@ -46,14 +53,15 @@ package struct ComponentServer: Sendable {
     }
 
     private func page(at path: String, for request: HTTPServerRequest) async -> PageServer.Page {
-        if ["/healthz", "/livez", "/readyz"].contains(path) {
+        if Self.healthPaths.contains(path) {
             self.health.record("ping", type: String(path.dropFirst()), isGood: true)
             return .init(text: "ok")
         }
         // This comes before the review, so that strangers cannot fill its cache with paths and methods.
-        guard request.head.method == "GET", path == "/metrics" || path == "/metrics/slis" else { return .notFound }
+        guard request.head.method == "GET", Self.guardedPaths.contains(path) else { return .notFound }
         if let refusal = await self.refusal(of: request, path: path) { return refusal }
         request.connection?.didAuthenticate()
+        if let page = self.pages.page(at: path, for: request) { return page }
         var writer = MetricsWriter()
         if path == "/metrics" {
             self.registry.write(to: &writer)

@@ -1,5 +1,6 @@
 internal import ArgumentParser
 internal import Core
+internal import KubernetesAPI
 internal import Linux
 package import Logging
 internal import Systemd
@@ -47,6 +48,7 @@ package struct NodeStart {
         } catch {
             throw configuration.explaining(error)
         }
+        ProcessFlags.current = ProcessFlags(arguments: configuration.flags.map { "\($0.key)=\($0.value)" })
         try self.start(options, configuration)
     }
 

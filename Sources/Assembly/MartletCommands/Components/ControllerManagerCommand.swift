@@ -39,6 +39,7 @@ struct ControllerManagerCommand: AsyncParsableCommand {
             configuration.accountConnections = try HTTPAPITransport(server.anonymous, logger: logger)
         }
         configuration.features = try self.features.gates()
+        configuration.features.logThoseWithoutEffect(to: logger)
         configuration.clusterCIDRs = try FamilyList.ranges(self.clusterCidr, flag: "--cluster-cidr")
         try self.nodeFlags.apply(to: &configuration)
         if let path = self.clusterSigningCertFile {
@@ -50,7 +51,12 @@ struct ControllerManagerCommand: AsyncParsableCommand {
         configuration.leaderElectionIdentity = LeaderIdentity.make()
         let manager = ControllerManager(configuration)
         let place = try self.serving.place(standardPort: ComponentServer.controllerManagerPort, files: files)
-        let metrics = ComponentServer(client: configuration.client, clock: configuration.clock, logger: logger)
+        let metrics = ComponentServer(
+            name: "kube-controller-manager",
+            client: configuration.client,
+            clock: configuration.clock,
+            logger: logger
+        )
         try await ComponentRun.supervised("controller-manager", logger: logger, following: files) {
             try await metrics.serve(at: place) { try await manager.run() }
         }

@@ -44,8 +44,7 @@ enum WriteQuery {
 
     static func dryRunErrors(_ values: [String]) -> [FieldError] {
         guard values.contains(where: { $0 != "All" }) else { return [] }
-        let shown = "[]string{" + values.map(GoSyntax.quoted).joined(separator: ", ") + "}"
-        return [.notSupported("dryRun", .raw(shown), ["All"])]
+        return [.notSupported("dryRun", .list(values), ["All"])]
     }
 
     /// Validates and returns the field manager name of a request.

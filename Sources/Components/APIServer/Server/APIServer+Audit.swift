@@ -11,9 +11,9 @@ extension APIServer {
         /// The size in bytes beyond which the log file is rotated; 0 turns rotation off.
         package var sizeBytesMax = 100 << 20
         /// Maximum number of rotated log files to keep; 0: all.
-        package var backupsMax = 0
+        package var backupsMax = 100
         /// Maximum age of rotated log files in days; 0: no limit.
-        package var ageDaysMax = 0
+        package var ageDaysMax = 366
 
         /// Creates the settings for a policy and a log path, with defaults for the rest.
         package init(policy: String, path: String) {

@@ -113,7 +113,7 @@ extension APIServer {
         package var componentHealth: @Sendable () -> [(name: String, failure: String?)] = { [] }
         /// Interval at which the server's bootstrap objects are reconciled with the store.
         package var ownObjectsInterval = Duration.seconds(10)
-        /// Feature gates enabled beyond the defaults of Kubernetes 1.32.
+        /// Feature gates enabled beyond the defaults of Kubernetes 1.36.
         package var features = FeatureGates()
         /// The limits on the history of objects; by default none is kept.
         package var history = HistoryRetention(duration: .zero)

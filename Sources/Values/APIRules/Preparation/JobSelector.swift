@@ -38,12 +38,12 @@ enum JobSelector {
             let path = FieldPath("spec.template.metadata.labels").key(name)
             let detail = "must be '\(value)'"
             errors.append(
-                labels[name] == nil ? .required(path, detail) : .invalid(path, .raw(GoSyntax.map(labels)), detail)
+                labels[name] == nil ? .required(path, detail) : .invalid(path, .map(labels), detail)
             )
         }
         let made = Dictionary(expected, uniquingKeysWith: { first, _ in first })
         if let query = try? LabelSelector(selector), !query.matches(made) {
-            let value = BadValue.raw(GoSyntax.selector(selector))
+            let value = BadValue.message(selector)
             errors.append(.invalid("spec.selector", value, "`selector` not auto-generated"))
         }
         return errors

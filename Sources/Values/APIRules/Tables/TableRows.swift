@@ -30,6 +30,7 @@ enum TableRows {
         Self.addAutoscaling(&rows)
         Self.addAccess(&rows)
         Self.addServer(&rows)
+        Self.addMigrations(&rows)
         Self.addMetrics(&rows)
         return rows
     }()

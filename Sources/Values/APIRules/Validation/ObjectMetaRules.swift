@@ -65,15 +65,15 @@ enum ObjectMetaRules {
                 errors.append(.invalid(path.child("apiVersion"), owner.apiVersion, "version must not be empty"))
             }
             for (name, value) in [("kind", owner.kind), ("name", owner.name), ("uid", owner.uid)] where value.isEmpty {
-                errors.append(.invalid(path.child(name), value, "\(name) must not be empty"))
+                errors.append(.invalid(path.child(name), value, "must not be empty"))
             }
         }
         let controllers = owners.filter { $0.controller == true }
         if controllers.count > 1 {
             let detail =
                 "Only one reference can have Controller set to true. Found \"true\" in references for "
-                + "\(controllers[0].name) and \(controllers[1].name)"
-            errors.append(.invalid(path, .raw("[\(owners.map(\.name).joined(separator: " "))]"), detail))
+                + controllers.prefix(2).map { "\($0.kind)/\($0.name)" }.joined(separator: " and ")
+            errors.append(.invalid(path, .structures(owners), detail))
         }
         return errors
     }
@@ -85,7 +85,7 @@ enum ObjectMetaRules {
         }
         if finalizers.contains("orphan"), finalizers.contains("foregroundDeletion") {
             let detail = "finalizer orphan and foregroundDeletion cannot be both set"
-            errors.append(.invalid(path, .raw(GoSyntax.list(finalizers)), detail))
+            errors.append(.invalid(path, .list(finalizers), detail))
         }
         return errors
     }
@@ -134,8 +134,7 @@ enum ObjectMetaRules {
             ("deletionTimestamp", metadata.deletionTimestamp, old.deletionTimestamp),
         ]
         for (name, value, oldValue) in times where value?.seconds != oldValue?.seconds {
-            let text = value.map { BadValue(secondsSinceEpoch: $0.seconds) } ?? .null
-            errors.append(.invalid(path.child(name), text, Check.immutable))
+            errors.append(.invalid(path.child(name), .message(value), Check.immutable))
         }
         if let seconds = metadata.deletionGracePeriodSeconds, seconds != old.deletionGracePeriodSeconds {
             errors.append(.invalid(path.child("deletionGracePeriodSeconds"), .integer(seconds), Check.immutable))

@@ -57,10 +57,10 @@ package struct MessageJSONEncoder {
         }
     }
 
-    /// True if the field is omitted when unset (`omitempty`). Go never omits a non-pointer struct.
+    /// True if the field is omitted when unset (`omitempty`). Go omits a non-pointer struct only with `omitzero`.
     package static func isLeftOut(_ field: FieldSchema) -> Bool {
         guard field.isOmittedWhenEmpty else { return false }
-        if field.label == .singular, !field.isPointer, case .message = field.kind { return false }
+        if field.label == .singular, !field.isPointer, case .message = field.kind { return field.omitsZero }
         return true
     }
 

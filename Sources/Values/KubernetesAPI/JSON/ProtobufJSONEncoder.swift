@@ -232,7 +232,7 @@ package struct ProtobufJSONEncoder: ~Copyable {
         let span = self.spans[found]
         return switch kind {
         case .string, .bytes: span.start == span.end
-        case .message: false
+        case .message: span.start == span.end && span.next < 0
         // A varint has seven value bits per byte and must be decoded; a fixed-width number uses all eight.
         case .double, .float: self.input[span.start..<span.end].allSatisfy { $0 == 0 }
         case .int32, .uint32: UInt32(truncatingIfNeeded: self.number(span)) == 0

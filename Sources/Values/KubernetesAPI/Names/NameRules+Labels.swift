@@ -12,7 +12,8 @@ extension NameRules {
             if prefix.isEmpty {
                 errors.append("prefix part must be non-empty")
             } else {
-                errors += Self.dnsSubdomain(prefix).map { "prefix part \($0)" }
+                errors += Self.lengthErrors(prefix, max: Self.subdomainMax, unit: "bytes").map { "prefix part \($0)" }
+                if !Self.isDNSSubdomain(prefix) { errors.append("prefix part \(Self.dnsSubdomainError)") }
             }
         default:
             return [Self.qualifiedFormError]
@@ -21,7 +22,7 @@ extension NameRules {
         if name.isEmpty {
             errors.append("name part must be non-empty")
         } else {
-            errors += Self.lengthErrors(name, max: Self.labelMax).map { "name part \($0)" }
+            errors += Self.lengthErrors(name, max: Self.labelMax, unit: "bytes").map { "name part \($0)" }
         }
         if !Self.isQualifiedPart(name.utf8) { errors.append("name part \(Self.qualifiedNameError)") }
         return errors
@@ -29,7 +30,7 @@ extension NameRules {
 
     /// Validates a label value.
     package static func labelValue(_ value: String) -> [String] {
-        var errors = Self.lengthErrors(value, max: Self.labelMax)
+        var errors = Self.lengthErrors(value, max: Self.labelMax, unit: "bytes")
         if !value.isEmpty, !Self.isQualifiedPart(value.utf8) { errors.append(Self.labelValueError) }
         return errors
     }

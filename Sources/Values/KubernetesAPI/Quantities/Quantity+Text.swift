@@ -75,24 +75,6 @@ extension Quantity: CustomStringConvertible {
         return "\(mantissa)\(Self.decimalSuffixes[index])"
     }
 
-    /// The amount as Go prints its parts, which some of Kubernetes' messages show.
-    package var goSyntax: String {
-        let text = self.description
-        let digits = text.prefix { $0 == "-" || $0.isNumber }
-        let suffix = String(text.dropFirst(digits.count))
-        let exponent = Self.decimalSuffixes.firstIndex(of: suffix).map { ($0 - 3) * 3 } ?? Int(suffix.dropFirst())
-        // Powers of two are multiplied out.
-        let (value, scale) = exponent.map { (String(digits), $0) } ?? ("\(self.value)", 0)
-        let format =
-            switch self.format {
-            case .decimalSI: "DecimalSI"
-            case .binarySI: "BinarySI"
-            case .decimalExponent: "DecimalExponent"
-            }
-        return "resource.Quantity{i:resource.int64Amount{value:\(value), scale:\(scale)}, "
-            + "d:resource.infDecAmount{Dec:(*inf.Dec)(nil)}, s:\"\(text)\", Format:\"\(format)\"}"
-    }
-
     /// The text with a binary suffix; nil for values below 1024 and for fractions, which such suffixes cannot express.
     private var binaryForm: String? {
         guard self.exponent >= 0 else { return nil }

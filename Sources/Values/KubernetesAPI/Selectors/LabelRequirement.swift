@@ -40,13 +40,13 @@ package struct LabelRequirement: Hashable, Sendable {
         case .isIn, .isNotIn:
             if values.isEmpty {
                 errors.append(
-                    .invalid("values", .raw("[]string{}"), "for 'in', 'notin' operators, values set can't be empty")
+                    .invalid("values", .null, "for 'in', 'notin' operators, values set can't be empty")
                 )
             }
         case .equals, .doubleEquals, .notEquals:
             if values.count != 1 {
                 errors.append(
-                    .invalid("values", .raw(Self.list(values)), "exact-match compatibility requires one single value")
+                    .invalid("values", .list(values), "exact-match compatibility requires one single value")
                 )
             }
         case .exists, .doesNotExist:
@@ -54,7 +54,7 @@ package struct LabelRequirement: Hashable, Sendable {
                 errors.append(
                     .invalid(
                         "values",
-                        .raw(Self.list(values)),
+                        .list(values),
                         "values set must be empty for exists and does not exist"
                     )
                 )
@@ -64,7 +64,7 @@ package struct LabelRequirement: Hashable, Sendable {
                 errors.append(
                     .invalid(
                         "values",
-                        .raw(Self.list(values)),
+                        .list(values),
                         "for 'Gt', 'Lt' operators, exactly one value is required"
                     )
                 )
@@ -82,10 +82,6 @@ package struct LabelRequirement: Hashable, Sendable {
             }
         }
         return errors
-    }
-
-    private static func list(_ values: [String]) -> String {
-        "[]string{\(values.map { "\"\($0)\"" }.joined(separator: ", "))}"
     }
 
     /// True if the labels satisfy the requirement.

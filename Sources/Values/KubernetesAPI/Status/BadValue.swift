@@ -5,7 +5,7 @@ package enum BadValue: Hashable, Sendable {
     case integer(Int64)
     case bool(Bool)
     case null
-    /// A value that is shown verbatim: quantities, and values that Kubernetes prints in Go syntax.
+    /// A value that is shown verbatim, which is usually JSON.
     case raw(String)
 
     /// A number of 32 bits.
@@ -19,7 +19,7 @@ package enum BadValue: Hashable, Sendable {
         case .string(let value): GoSyntax.quoted(value)
         case .integer(let value): "\(value)"
         case .bool(let value): "\(value)"
-        case .null: "\"null\""
+        case .null: "null"
         case .raw(let text): text
         }
     }

@@ -57,7 +57,7 @@ extension FieldError {
 
     /// The list has too many elements.
     package static func tooMany(_ field: FieldPath, count: Int, max: Int) -> FieldError {
-        FieldError(.tooMany, field, .integer(count), "must have at most \(max) items")
+        FieldError(.tooMany, field, .integer(count), "must have at most \(max) item\(max == 1 ? "" : "s")")
     }
 
     /// The value is of another type than the field.

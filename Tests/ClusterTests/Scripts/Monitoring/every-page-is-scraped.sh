@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 timeout 100 $M up $F --detach --sample --metrics-address 0.0.0.0 >/dev/null
 k create serviceaccount prometheus >/dev/null
-k create clusterrole prometheus --verb=get --resource=nodes/metrics --non-resource-url=/metrics,/metrics/slis >/dev/null
+k create clusterrole prometheus --verb=get --resource=nodes/metrics --non-resource-url=/metrics,/metrics/slis,/flagz >/dev/null
 k create clusterrolebinding prometheus --clusterrole=prometheus --serviceaccount=default:prometheus >/dev/null
 k create ingress hello --rule='/*=hello:80' >/dev/null
 k run limited --image=martlet.local/hello:1 --overrides='{"spec": {"containers": [{"name": "c",
@@ -20,6 +20,9 @@ for place in $places; do
     # Prometheus refuses a page that has a series twice.
     grep -v '^#' $D/page | sed 's/ [^ ]*$//' | sort | uniq -d | sed 's/^/twice:/'
 done
+until_true ask -f -H "$token" https://192.0.2.1:10257/flagz
+until_true ask -f -H "$token" https://192.0.2.1:10259/flagz
+until_true sh -c 'curl -s 192.0.2.1:10249/flagz | grep -x metrics-address=0.0.0.0'
 echo "== access"
 for port in 10257 10259; do
     url=https://192.0.2.1:$port

@@ -117,7 +117,7 @@ extension AuditPolicy.Rule {
 
 extension AuditPolicy.GroupResources {
     fileprivate func holds(_ info: RequestInfo) -> Bool {
-        guard self.group == info.group else { return false }
+        guard self.group == info.group || self.group == "*" else { return false }
         guard !self.resources.isEmpty else { return true }
         guard self.resourceNames.isEmpty || self.resourceNames.contains(info.name) else { return false }
         guard !info.subresource.isEmpty else {

@@ -5,6 +5,8 @@ internal import Wire
 enum FlowTable {
     /// The names of the mandatory objects, whose changes by users are always reverted.
     static let mandatory: Set<String> = ["exempt", "catch-all"]
+    /// The flow schemas that earlier releases had.
+    static let formerSchemas = ["endpoint-controller", "workload-leader-election"]
     /// The annotation that keeps an object in sync with this table until a user turns it off.
     static let autoupdate = "apf.kubernetes.io/autoupdate-spec"
 
@@ -55,12 +57,7 @@ enum FlowTable {
                 paths: (["*"], ["*"])
             )
         }
-        let endpoints = Self.rule(["get", "create", "update"], group: "", resources: ["endpoints"])
         let nodes = Self.rule(["*"], group: "", resources: ["nodes", "nodes/status"], isAlsoCluster: true)
-        let locks = Self.rule(["get", "create", "update"], group: "", resources: ["endpoints", "configmaps"])
-        let endpointAccounts = ["endpoint-controller", "endpointslicemirroring-controller"].map {
-            Self.account("kube-system", $0)
-        }
         let electors = [Self.controllers, Self.user("system:kube-scheduler"), Self.systemAccounts]
         let accounts = [Self.group("system:serviceaccounts")]
         let kubelets = [Self.group("system:nodes")]
@@ -84,22 +81,6 @@ enum FlowTable {
                 method: .byUser,
                 subjects: electors,
                 rules: [Self.leases]
-            ),
-            Self.schema(
-                "endpoint-controller",
-                level: "workload-high",
-                precedence: 150,
-                method: .byUser,
-                subjects: [Self.controllers] + endpointAccounts,
-                rules: [endpoints]
-            ),
-            Self.schema(
-                "workload-leader-election",
-                level: "leader-election",
-                precedence: 200,
-                method: .byUser,
-                subjects: [Self.systemAccounts],
-                rules: [locks, Self.leases]
             ),
             Self.schema(
                 "system-node-high",

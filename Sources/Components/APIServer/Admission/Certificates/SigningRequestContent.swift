@@ -12,8 +12,8 @@ enum SigningRequestContent {
         guard let object = object.as(CertificatesV1.CertificateSigningRequest.self),
             let fault = Self.requestFault(String(decoding: object.spec.request, as: UTF8.self))
         else { return [] }
-        let shown = object.spec.request.map { "0x" + String($0, radix: 16) }.joined(separator: ", ")
-        return [.invalid("spec.request", .raw(shown.isEmpty ? "[]byte(nil)" : "[]byte{\(shown)}"), fault)]
+        let shown: BadValue = object.spec.request.isEmpty ? .null : .string(Base64.encode(object.spec.request))
+        return [.invalid("spec.request", shown, fault)]
     }
 
     /// The validation errors of the `status.certificate` that a signer set.

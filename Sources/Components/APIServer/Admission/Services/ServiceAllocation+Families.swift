@@ -58,8 +58,8 @@ extension ServiceAllocation {
                 spec.ipFamilies.append(family)
                 continue
             }
-            let (place, shown) = (FieldPath("spec.clusterIPs").index(index), GoSyntax.list(spec.clusterIPs))
-            errors.append(.invalid(place, .raw(shown), "\(family) is not configured on this cluster"))
+            let (place, shown) = (FieldPath("spec.clusterIPs").index(index), BadValue.list(spec.clusterIPs))
+            errors.append(.invalid(place, shown, "\(family) is not configured on this cluster"))
         }
         return errors
     }

@@ -3,6 +3,9 @@ internal import Wire
 
 /// The documents of discovery, made from the resource table.
 struct DiscoveryDocuments: Sendable {
+    /// The paths for diagnosis that `/statusz` lists.
+    static let diagnosticPaths = ["/healthz", "/livez", "/metrics", "/readyz", "/version"]
+
     private let discovered: DiscoveredGroups
 
     init(_ discovered: DiscoveredGroups) {
@@ -49,8 +52,8 @@ struct DiscoveryDocuments: Sendable {
 
     /// All paths that can be asked for.
     var paths: [String] {
-        var paths = ["/api", "/api/v1", "/apis", "/healthz", "/livez", "/metrics", "/openapi/v2", "/openapi/v3"]
-        paths += ["/metrics/slis", "/readyz", "/version"]
+        var paths = ["/api", "/api/v1", "/apis", "/metrics/slis", "/openapi/v2", "/openapi/v3"]
+        paths += Self.diagnosticPaths + ComponentPages.paths
         paths += (self.discovered.names + self.discovered.apiVersions).map { "/apis/\($0)" }
         return Array(Set(paths)).sorted()
     }

@@ -9,9 +9,12 @@ struct ServerVersion: Sendable {
 
     var json: JSONValue {
         let numbers = self.gitVersion.dropFirst().split(separator: ".")
+        let major = JSONValue.string(numbers.first.map(String.init) ?? "")
+        let minor = numbers.dropFirst().first.flatMap { Int($0) } ?? 0
         return [
-            "major": .string(numbers.first.map(String.init) ?? ""),
-            "minor": .string(numbers.dropFirst().first.map(String.init) ?? ""),
+            "major": major, "minor": .string("\(minor)"),
+            "emulationMajor": major, "emulationMinor": .string("\(minor)"),
+            "minCompatibilityMajor": major, "minCompatibilityMinor": .string("\(minor - 1)"),
             "gitVersion": .string(self.gitVersion),
             "gitCommit": "",
             "gitTreeState": "clean",

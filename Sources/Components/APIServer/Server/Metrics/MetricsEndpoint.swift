@@ -3,7 +3,7 @@ internal import KubernetesAPI
 internal import Linux
 internal import Transport
 
-/// `/metrics` and `/metrics/slis`: what the server counts, by Kubernetes' names.
+/// `/metrics` and `/metrics/slis`: what the server counts, by Kubernetes' names. Also `/statusz` and `/flagz`.
 struct MetricsEndpoint: Sendable {
     let registry: MetricRegistry
     let requests: RequestMetrics
@@ -11,9 +11,16 @@ struct MetricsEndpoint: Sendable {
     let flow: FlowController?
     let audit: AuditTrail?
     let files: ReloadedFiles
+    let pages: ComponentPages
 
     func respond(_ request: ServerRequest, health: HealthEndpoint) async -> ServerResponse? {
         guard request.method == "GET" || request.method == "HEAD" else { return nil }
+        if let page = self.pages.page(at: request.info.path, accept: request.headers.all("accept")) {
+            var response = ServerResponse.text(page.text, status: page.status)
+            response.headers.set("content-type", page.contentType)
+            for (name, value) in page.fields { response.headers.set(name, value) }
+            return response
+        }
         var writer = MetricsWriter()
         switch request.info.path {
         case "/metrics": self.write(to: &writer)
@@ -31,9 +38,17 @@ struct MetricsEndpoint: Sendable {
         self.requests.prune()
         self.registry.write(to: &writer)
         writer.add(
-            "apiserver_storage_objects",
+            "apiserver_resource_objects",
             .gauge,
             "Stored objects by resource, as of the last count.",
+            self.counts.all.map {
+                (MetricsWriter.labels(["group": $0.key.group, "resource": $0.key.resource]), $0.value)
+            }
+        )
+        writer.add(
+            "apiserver_storage_objects",
+            .gauge,
+            "Deprecated: use apiserver_resource_objects.",
             self.counts.all.map { (MetricsWriter.label("resource", $0.key.description), $0.value) }
         )
         if let flow = self.flow { FlowMetrics.write(flow.snapshot(), to: &writer) }

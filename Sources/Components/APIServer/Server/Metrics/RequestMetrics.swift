@@ -27,6 +27,7 @@ struct RequestMetrics: Sendable {
                 // Only the first segment is used, because a client can name any health check.
                 let root = info.path.split(separator: "/").first.map { "/\($0)" } ?? ""
                 if HealthEndpoint.serves(root) || info.path == "/metrics" { self.subresource = root }
+                if ComponentPages.paths.contains(info.path) { self.resource = String(root.dropFirst()) }
                 return
             }
             self.group = info.group
@@ -116,7 +117,7 @@ struct RequestMetrics: Sendable {
         guard !request.info.isLongRunning else { return }
         self.durations.record(duration, for: labels.values(after: Self.component, labels.dryRun))
         let values = labels.values(after: Self.component)
-        self.indicators.record(duration - request.notes.excusedTime, for: values)
+        if labels.dryRun.isEmpty { self.indicators.record(duration - request.notes.excusedTime, for: values) }
         if case .whole(let bytes) = response.body, labels.verb == "GET" || labels.verb == "LIST" {
             self.sizes.record(Double(bytes.readableBytes), for: values)
         }

@@ -18,6 +18,25 @@ struct OpenAPIPaths {
         "application/vnd.kubernetes.protobuf", "application/strategic-merge-patch+json",
     ]
 
+    /// The query parameters of the subresources that have options of their own.
+    private static let subresourceQueries = [
+        "attach": ["container", "stderr", "stdin", "stdout", "tty"],
+        "exec": ["command", "container", "stderr", "stdin", "stdout", "tty"],
+        "log": [
+            "container", "follow", "insecureSkipTLSVerifyBackend", "limitBytes", "previous", "sinceSeconds", "stream",
+            "tailLines", "timestamps",
+        ],
+        "portforward": ["ports"], "proxy": ["path"],
+    ]
+    private static let selectionQueries = [
+        "continue", "fieldSelector", "labelSelector", "limit", "resourceVersion", "resourceVersionMatch",
+        "sendInitialEvents", "shardSelector", "timeoutSeconds",
+    ]
+    private static let deletionQueries = [
+        "dryRun", "gracePeriodSeconds", "ignoreStoreReadErrorWithClusterBreakingPotential", "orphanDependents",
+        "propagationPolicy",
+    ]
+
     let schemas: OpenAPISchemas
 
     private struct Operation {
@@ -95,7 +114,7 @@ struct OpenAPIPaths {
     ) {
         var item = JSONObject()
         for operation in operations where verbs.contains(operation.verb) {
-            var described = self.operation(operation, definition: definition, kind: kind)
+            var described = self.operation(operation, definition: definition, kind: kind, subresource: subresource)
             let id = Self.name(of: operation.verb, path: path, definition: definition, subresource: subresource)
             described["operationId"] = .string(id)
             item[operation.method] = .object(described)
@@ -137,7 +156,8 @@ struct OpenAPIPaths {
     private func operation(
         _ operation: Operation,
         definition: ResourceDefinition,
-        kind: GroupVersionKind
+        kind: GroupVersionKind,
+        subresource: String
     ) -> JSONObject {
         let isCustom = definition.custom != nil
         let reference = self.schemas.reference(to: kind, of: definition, isList: operation.verb == .list)
@@ -154,7 +174,8 @@ struct OpenAPIPaths {
             ],
             "responses": ["200": self.response(answer, Self.types(Self.bodyTypes, definition))],
         ]
-        var parameters = Self.queries(of: operation.verb).map { self.parameter($0, in: "query") }
+        let queries = Self.subresourceQueries[subresource] ?? Self.queries(of: operation.verb)
+        var parameters = queries.map { self.parameter($0, in: "query") }
         if [.create, .update, .patch].contains(operation.verb) {
             let isPatch = operation.verb == .patch
             let types = Self.types(isPatch ? Self.patchTypes : Self.bodyTypes, definition)
@@ -193,12 +214,9 @@ struct OpenAPIPaths {
         switch verb {
         case .create, .update: ["dryRun", "fieldManager", "fieldValidation"]
         case .patch: ["dryRun", "fieldManager", "fieldValidation", "force"]
-        case .delete: ["dryRun", "gracePeriodSeconds", "orphanDependents", "propagationPolicy"]
-        case .list, .deletecollection, .watch:
-            [
-                "allowWatchBookmarks", "continue", "fieldSelector", "labelSelector", "limit", "resourceVersion",
-                "resourceVersionMatch", "sendInitialEvents", "timeoutSeconds", "watch",
-            ]
+        case .delete: Self.deletionQueries
+        case .deletecollection: (Self.selectionQueries + Self.deletionQueries).sorted()
+        case .list, .watch: ["allowWatchBookmarks"] + Self.selectionQueries + ["watch"]
         case .get: []
         }
     }
@@ -206,8 +224,12 @@ struct OpenAPIPaths {
     private func parameter(_ name: String, in place: String) -> JSONValue {
         let type: JSONValue
         switch name {
-        case "limit", "timeoutSeconds", "gracePeriodSeconds": type = "integer"
-        case "watch", "force", "allowWatchBookmarks", "sendInitialEvents", "orphanDependents": type = "boolean"
+        case "limit", "timeoutSeconds", "gracePeriodSeconds", "limitBytes", "sinceSeconds", "tailLines", "ports":
+            type = "integer"
+        case "watch", "force", "allowWatchBookmarks", "sendInitialEvents", "orphanDependents", "follow", "previous",
+            "timestamps", "stderr", "stdin", "stdout", "tty", "insecureSkipTLSVerifyBackend",
+            "ignoreStoreReadErrorWithClusterBreakingPotential":
+            type = "boolean"
         default: type = "string"
         }
         var parameter: JSONObject = ["name": .string(name), "in": .string(place)]

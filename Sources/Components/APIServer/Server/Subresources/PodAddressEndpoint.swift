@@ -11,7 +11,7 @@ extension APIServer {
 struct PodAddressEndpoint: Sendable {
     /// The mirror annotation has the UID of a static pod's sandbox; the others are those of a watch's bookmark.
     private static let annotations: Set<String> = [
-        CoreV1.Pod.mirrorAnnotation, "k8s.io/initial-events-end", "kubernetes.io/initial-events-list-blueprint",
+        CoreV1.Pod.mirrorAnnotation, "k8s.io/initial-events-end",
     ]
 
     let service: ResourceService

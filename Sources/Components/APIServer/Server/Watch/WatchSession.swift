@@ -159,25 +159,13 @@ struct WatchSession: Sendable {
     private mutating func bookmark(_ revision: Int64, _ stream: any ResponseStream, endsInitial: Bool) async throws {
         var object = self.call.codec.definition.emptyObject
         object.objectMeta.resourceVersion = String(revision)
+        var encoder = self.encoder
         if endsInitial {
-            object.objectMeta.annotations = [
-                "k8s.io/initial-events-end": "true",
-                "kubernetes.io/initial-events-list-blueprint": Base64.encode(self.blueprint()),
-            ]
+            object.objectMeta.annotations = ["k8s.io/initial-events-end": "true"]
+            // The client of a Table waits for this annotation even if it wants no other metadata.
+            if encoder.representation.form == .table(.none) { encoder.representation.form = .table(.metadata) }
         }
-        try await self.write(.bookmark, object: try self.encoder.encode(object), to: stream)
-    }
-
-    /// An empty list of what is watched, which clients fill with the initial events.
-    private func blueprint() -> [UInt8] {
-        let definition = self.call.definition
-        let isPartial = self.encoder.representation.form == .partialMetadata
-        let partial = Message(MetaV1.PartialObjectMetadataList.schema)
-        let list = isPartial ? partial : definition.emptyList ?? partial
-        let bytes = MessageBytes.encode(list, Representation(encoding: self.encoding))
-        guard self.encoding == .json, definition.custom == nil || isPartial else { return bytes }
-        // Go encodes a list that was never filled as null.
-        return Array(String(decoding: bytes, as: UTF8.self).replacing(#""items":[]"#, with: #""items":null"#).utf8)
+        try await self.write(.bookmark, object: try encoder.encode(object), to: stream)
     }
 
     private mutating func expire(_ revision: Int64, _ stream: any ResponseStream) async throws {

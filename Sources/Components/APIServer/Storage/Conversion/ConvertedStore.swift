@@ -1,3 +1,4 @@
+internal import Documents
 internal import KubernetesAPI
 internal import Store
 
@@ -6,6 +7,12 @@ internal import Store
 struct ConvertedStore: StoreLayer {
     let base: any KeyValueStore
     let converter: CustomConverter
+
+    /// True if an object is stored in another version than the storage version, which its converted form does not show.
+    func isOutdated(_ key: [UInt8]) async throws -> Bool {
+        guard let stored = try await self.base.get(key, revision: ReadRevision.newest).value else { return false }
+        return try JSONParser.parse(stored.value)["apiVersion"]?.string != self.converter.definition.storageVersion
+    }
 
     func get(_ key: [UInt8], revision: Int64) async throws -> ReadOutcome {
         var outcome = try await self.base.get(key, revision: revision)

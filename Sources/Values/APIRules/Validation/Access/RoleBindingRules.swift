@@ -60,7 +60,6 @@ enum RoleBindingRules {
 
     private static func changeErrors(_ role: RBACV1.RoleRef, from old: RBACV1.RoleRef) -> [FieldError] {
         guard role != old else { return [] }
-        let value = "rbac.RoleRef{APIGroup:\"\(role.apiGroup)\", Kind:\"\(role.kind)\", Name:\"\(role.name)\"}"
-        return [.invalid("roleRef", .raw(value), "cannot change roleRef")]
+        return [.invalid("roleRef", .structure(role), "cannot change roleRef")]
     }
 }

@@ -31,7 +31,7 @@ enum RoleRules {
             errors.append(.required(path.child("verbs"), "verbs must contain at least one value"))
         }
         if !rule.nonResourceURLs.isEmpty {
-            let value = BadValue.raw(GoSyntax.list(rule.nonResourceURLs))
+            let value = BadValue.list(rule.nonResourceURLs)
             let place = path.child("nonResourceURLs")
             if isNamespaced {
                 errors.append(.invalid(place, value, "namespaced rules cannot apply to non-resource URLs"))

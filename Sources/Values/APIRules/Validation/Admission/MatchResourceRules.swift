@@ -48,9 +48,8 @@ enum MatchResourceRules {
         let place = path.child("operations")
         if rule.operations.isEmpty { errors.append(.required(place)) }
         if rule.operations.count > 1, rule.operations.contains(.all) {
-            let shown = rule.operations.map { GoSyntax.quoted($0.rawValue) }.joined(separator: ", ")
-            let value = "[]admissionregistration.OperationType{\(shown)}"
-            errors.append(.invalid(place, .raw(value), "if '*' is present, must not specify other operations"))
+            let value = BadValue.list(rule.operations)
+            errors.append(.invalid(place, value, "if '*' is present, must not specify other operations"))
         }
         for (index, operation) in rule.operations.enumerated() where !Self.operations.contains(operation) {
             errors.append(.notSupported(place.index(index), operation, Self.operations))
@@ -79,7 +78,7 @@ enum MatchResourceRules {
         if values.isEmpty { errors.append(.required(path)) }
         if values.count > 1, values.contains("*") {
             let detail = "if '*' is present, must not specify other \(what)"
-            errors.append(.invalid(path, .raw(GoSyntax.list(values)), detail))
+            errors.append(.invalid(path, .list(values), detail))
         }
         for (index, value) in values.enumerated() where isEmptyBad && value.isEmpty {
             errors.append(.required(path.index(index)))
@@ -90,7 +89,7 @@ enum MatchResourceRules {
     private static func resources(_ resources: [String], _ path: FieldPath) -> [FieldError] {
         var errors: [FieldError] = []
         if resources.isEmpty { errors.append(.required(path)) }
-        let value = BadValue.raw(GoSyntax.list(resources))
+        let value = BadValue.list(resources)
         var withAllSubresources: TextSet = []
         var subresourcesOfAll: TextSet = []
         for (index, text) in resources.enumerated() {

@@ -129,7 +129,7 @@ enum WebhookRules {
             errors += Check.name(version, at: path.index(index), rule: NameRules.dns1035Label)
         }
         if !versions.contains(where: Self.reviewVersions.contains) {
-            let value = BadValue.raw(GoSyntax.list(versions))
+            let value = BadValue.list(versions)
             errors.append(.invalid(path, value, "must include at least one of \(list)"))
         }
         return errors

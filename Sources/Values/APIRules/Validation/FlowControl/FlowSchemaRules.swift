@@ -18,9 +18,7 @@ enum FlowSchemaRules {
             var errors = Self.precedenceErrors(in: spec.matchingPrecedence, name: schema.metadata.name, at: path)
             let methods: [FlowControlV1.FlowDistinguisherMethodType] = [.byNamespace, .byUser]
             if let method = spec.distinguisherMethod?.type, !methods.contains(method) {
-                let value = BadValue.raw(
-                    "flowcontrol.FlowDistinguisherMethod{Type:\(GoSyntax.quoted(method.rawValue))}"
-                )
+                let value = BadValue.structure(spec.distinguisherMethod)
                 errors.append(
                     .notSupported(path.child("distinguisherMethod").child("type"), value, methods.map(\.rawValue))
                 )
@@ -108,7 +106,7 @@ enum FlowSchemaRules {
         let missing = "verbs must contain at least one value"
         let errors = Self.listErrors(verbs, place, missing: missing, others: "verbs")
         guard !verbs.contains(Self.all), !verbs.allSatisfy(Self.verbs.contains) else { return errors }
-        return errors + [.notSupported(place, .raw(GoSyntax.list(verbs)), Self.verbs)]
+        return errors + [.notSupported(place, .list(verbs), Self.verbs)]
     }
 
     private static func listErrors(
@@ -120,7 +118,7 @@ enum FlowSchemaRules {
         if values.isEmpty { return [.required(path, missing)] }
         guard values.count > 1, values.contains(Self.all) else { return [] }
         let detail = "if '*' is present, must not specify other \(others)"
-        return [.invalid(path, .raw(GoSyntax.list(values)), detail)]
+        return [.invalid(path, .list(values), detail)]
     }
 
     private static func problem(with url: String) -> String? {

@@ -51,7 +51,7 @@ enum APIServiceRules {
             }
             if spec.insecureSkipTLSVerify {
                 let detail = "local APIServices may not have insecureSkipTLSVerify"
-                errors.append(.invalid("spec.insecureSkipTLSVerify", .raw("true"), detail))
+                errors.append(.invalid("spec.insecureSkipTLSVerify", .bool(true), detail))
             }
             return errors
         }
@@ -65,7 +65,7 @@ enum APIServiceRules {
         }
         if spec.insecureSkipTLSVerify, !spec.caBundle.isEmpty {
             let detail = "may not be true if caBundle is present"
-            errors.append(.invalid("spec.insecureSkipTLSVerify", .raw("true"), detail))
+            errors.append(.invalid("spec.insecureSkipTLSVerify", .bool(true), detail))
         }
         return errors
     }

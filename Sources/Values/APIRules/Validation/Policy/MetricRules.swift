@@ -127,7 +127,7 @@ enum MetricRules {
         }
         for (name, amount) in [("value", target.value), ("averageValue", target.averageValue)] {
             guard let amount, amount.amount.sign <= 0 else { continue }
-            errors.append(.invalid(path.child(name), .raw(amount.amount.goSyntax), "must be positive"))
+            errors.append(.invalid(path.child(name), .message(amount), "must be positive"))
         }
         if let percent = target.averageUtilization, percent < 1 {
             errors.append(.invalid(path.child("averageUtilization"), .integer(percent), "must be greater than 0"))

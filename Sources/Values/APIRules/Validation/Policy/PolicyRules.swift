@@ -11,7 +11,7 @@ enum PolicyRules {
             let path: FieldPath = "spec"
             let spec = budget.spec
             if spec.minAvailable != nil, spec.maxUnavailable != nil {
-                let value = BadValue.raw("policy.PodDisruptionBudgetSpec{}")
+                let value = BadValue.structure(spec)
                 return [.invalid(path, value, "minAvailable and maxUnavailable cannot be both set")]
             }
             return Check.countOrPercent(spec.minAvailable, path.child("minAvailable"))

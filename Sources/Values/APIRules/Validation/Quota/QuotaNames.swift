@@ -14,22 +14,22 @@ enum QuotaNames {
     private static let quotas = Self.compute.union(Self.whole).union(["requests.storage"])
 
     static func errors(_ name: String, _ path: FieldPath) -> [FieldError] {
-        let errors = NameRules.qualifiedName(name).map { FieldError.invalid(path, .raw(name), $0) }
+        let errors = NameRules.qualifiedName(name).map { FieldError.invalid(path, name, $0) }
         guard errors.isEmpty, !name.contains("/") else { return errors }
         let isStandard = Self.quotas.contains(name) || name == "storage" || Self.isHugePages(name)
-        return isStandard ? [] : [.invalid(path, .raw(name), "must be a standard resource type or fully qualified")]
+        return isStandard ? [] : [.invalid(path, name, "must be a standard resource type or fully qualified")]
     }
 
     static func quotaErrors(_ name: String, _ path: FieldPath) -> [FieldError] {
         let errors = Self.errors(name, path)
         guard !name.contains("/"), !Self.isQuota(name) else { return errors }
-        return errors + [.invalid(path, .raw(name), "must be a standard resource for quota")]
+        return errors + [.invalid(path, name, "must be a standard resource for quota")]
     }
 
     static func containerErrors(_ name: String, _ path: FieldPath) -> [FieldError] {
         let errors = Self.errors(name, path)
         let isKnown = name.contains("/") || Self.containers.contains(name) || name.hasPrefix("hugepages-")
-        return isKnown ? errors : errors + [.invalid(path, .raw(name), "must be a standard resource for containers")]
+        return isKnown ? errors : errors + [.invalid(path, name, "must be a standard resource for containers")]
     }
 
     /// Checks that an amount is not negative, and is an integer for object counts and extended resources.

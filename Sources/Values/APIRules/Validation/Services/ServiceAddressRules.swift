@@ -12,7 +12,7 @@ enum ServiceAddressRules {
         guard spec.type != .externalName else { return [] }
         let place = path.child("clusterIPs")
         let addresses = spec.statedClusterIPs
-        let shown = BadValue.raw(GoSyntax.list(spec.clusterIPs))
+        let shown = BadValue.list(spec.clusterIPs)
         var errors: [FieldError] = []
         if spec.clusterIP.isEmpty, !spec.clusterIPs.isEmpty {
             errors.append(.invalid(place, shown, "must be empty when `clusterIP` is not specified"))
@@ -88,7 +88,7 @@ enum ServiceAddressRules {
         spec: CoreV1.ServiceSpec,
         field: (path: FieldPath, one: String)
     ) -> [FieldError] {
-        let shown = BadValue.raw(GoSyntax.list(new, of: field.one == "ipFamily" ? "core.IPFamily" : "string"))
+        let shown = BadValue.list(new)
         guard !new.isEmpty || old.isEmpty else {
             return [.invalid(field.path.index(0), shown, "primary \(field.one) can not be unset")]
         }

@@ -46,10 +46,8 @@ enum ServicePortRules {
         var seen: TextSet = []
         var errors: [FieldError] = []
         for (index, port) in ports.enumerated() where !seen.insert("\(port.protocol)/\(port.port)").inserted {
-            let value =
-                "core.ServicePort{Name:\"\", Protocol:\"\(port.protocol)\", AppProtocol:(*string)(nil), "
-                + "Port:\(port.port), TargetPort:intstr.IntOrString{Type:0, IntVal:0, StrVal:\"\"}, NodePort:0}"
-            errors.append(.duplicate(path.index(index), .raw(value)))
+            let key = CoreV1.ServicePort { ($0.protocol, $0.port) = (port.protocol, port.port) }
+            errors.append(.duplicate(path.index(index), .structure(key)))
         }
         return errors
     }

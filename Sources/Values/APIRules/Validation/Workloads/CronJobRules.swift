@@ -38,7 +38,7 @@ enum CronJobRules {
         let template = path.child("jobTemplate.spec")
         errors += JobRules.errors(spec.jobTemplate.spec, template)
         if let selector = spec.jobTemplate.spec.selector {
-            let value = BadValue.raw(GoSyntax.selector(selector))
+            let value = BadValue.message(selector)
             errors.append(.invalid(template.child("selector"), value, "`selector` will be auto-generated"))
         }
         if spec.jobTemplate.spec.manualSelector == true {

@@ -34,7 +34,7 @@ enum DaemonSetRules {
         if isUnavailableZero, isSurgeZero {
             errors.append(.required(place.child("maxUnavailable"), "cannot be 0 when maxSurge is 0"))
         } else if !isUnavailableZero, !isSurgeZero {
-            let value = BadValue(rolling.maxSurge)
+            let value = BadValue.message(rolling.maxSurge)
             errors.append(.invalid(place.child("maxSurge"), value, "may not be set when maxUnavailable is non-zero"))
         }
         return errors + Check.notMoreThanAll(rolling.maxUnavailable, place.child("maxUnavailable"))

@@ -55,7 +55,7 @@ enum PodFailurePolicyRules {
             errors.append(.invalid(path.child("containerName"), name, detail))
         }
         let place = path.child("values")
-        let shown = BadValue.raw(GoSyntax.list(codes.values))
+        let shown = BadValue.list(codes.values)
         if codes.values.isEmpty { errors.append(.invalid(place, shown, "at least one value is required")) }
         errors += Check.count(codes.values, max: Self.exitCodesMax, place)
         var seen: Set<Int32> = []

@@ -9,7 +9,7 @@ enum SuccessPolicyRules {
     static func errors(_ spec: BatchV1.JobSpec, _ path: FieldPath) -> [FieldError] {
         guard let policy = spec.successPolicy else { return [] }
         guard spec.completionMode == .indexed else {
-            return [.invalid(path, .raw("batch.SuccessPolicy{}"), "requires indexed completion mode")]
+            return [.invalid(path, .structure(policy), "requires indexed completion mode")]
         }
         let place = path.child("rules")
         var errors: [FieldError] = []

@@ -38,11 +38,12 @@ extension RoleTable {
             $0.allow(
                 [.write],
                 on: [
-                    "configmaps", "events", "persistentvolumeclaims", "replicationcontrollers",
+                    "configmaps", "persistentvolumeclaims", "replicationcontrollers",
                     "replicationcontrollers/scale", "secrets", "serviceaccounts", "services", "services/proxy",
                 ]
             )
             $0.allow([.create], on: ["serviceaccounts/token"])
+            $0.allow([.write], on: ["events"], in: [.core, .events])
             $0.allow(
                 [.write],
                 on: [
@@ -64,6 +65,7 @@ extension RoleTable {
             $0.allow([.write], on: ["poddisruptionbudgets"], in: [.policy])
             $0.allow([.write], on: ["ingresses", "networkpolicies"], in: [.networking])
             $0.allow([.readWrite], on: ["leases"], in: [.coordination])
+            $0.allow([.write], on: ["resourceclaims", "resourceclaimtemplates"], in: [.resource])
         }
     }
 
@@ -80,11 +82,12 @@ extension RoleTable {
             $0.allow(
                 [.read],
                 on: [
-                    "bindings", "events", "limitranges", "namespaces/status", "pods/log", "pods/status",
+                    "bindings", "limitranges", "namespaces/status", "pods/log", "pods/status",
                     "replicationcontrollers/status", "resourcequotas", "resourcequotas/status",
                 ]
             )
             $0.allow([.read], on: ["namespaces"])
+            $0.allow([.read], on: ["events"], in: [.core, .events])
             $0.allow([.read], on: ["endpointslices"], in: [.discovery])
             $0.allow(
                 [.read],
@@ -108,6 +111,11 @@ extension RoleTable {
             )
             $0.allow([.read], on: ["poddisruptionbudgets", "poddisruptionbudgets/status"], in: [.policy])
             $0.allow([.read], on: ["ingresses", "ingresses/status", "networkpolicies"], in: [.networking])
+            $0.allow(
+                [.read],
+                on: ["resourceclaims", "resourceclaims/status", "resourceclaimtemplates"],
+                in: [.resource]
+            )
         }
         self.clusterRole("system:aggregated-metrics-reader", aggregateTo: [.admin, .edit, .view]) {
             $0.allow([.read], on: ["nodes", "pods"], in: [.metrics])
@@ -130,9 +138,11 @@ extension RoleTable {
             $0.allow(
                 [.get],
                 urls: [
-                    "/healthz", "/healthz/*", "/livez", "/livez/*", "/metrics", "/metrics/slis", "/readyz", "/readyz/*",
+                    "/flagz", "/healthz", "/healthz/*", "/livez", "/livez/*", "/metrics", "/metrics/slis", "/readyz",
+                    "/readyz/*", "/statusz",
                 ]
             )
+            $0.allow([.get], on: ["nodes/metrics"])
         }
         self.clusterRole("system:persistent-volume-provisioner") {
             $0.allow([.read, .create, .delete], on: ["persistentvolumes"])
@@ -232,6 +242,13 @@ extension RoleTable {
             $0.allow([.read], on: ["namespaces"])
             $0.allow([.read], on: ["csidrivers"], in: [.storage])
             $0.allow([.read], on: ["csistoragecapacities"], in: [.storage])
+            $0.allow([.read], on: ["deviceclasses"], in: [.resource])
+            $0.allow([.read, .patch, .update], on: ["resourceclaims"], in: [.resource])
+            $0.allow([.read, .patch, .update], on: ["resourceclaims/status"], in: [.resource])
+            $0.allow([.update], on: ["pods/finalizers"])
+            $0.allow([.read], on: ["resourceslices"], in: [.resource])
+            $0.allow([.create, .delete], on: ["resourceclaims"], in: [.resource])
+            $0.allow([.patch, .update], on: ["resourceclaims/binding"], in: [.resource])
         }
         self.clusterRole("system:volume-scheduler") {
             $0.allow([.read, .patch, .update], on: ["persistentvolumes"])
@@ -245,6 +262,7 @@ extension RoleTable {
             $0.allow([.read], on: ["nodes"])
             $0.allow([.proxy], on: ["nodes"])
             $0.allow([.any], on: ["nodes/log", "nodes/metrics", "nodes/proxy", "nodes/stats"])
+            $0.allow([.any], on: ["nodes/configz", "nodes/healthz", "nodes/pods"])
         }
         self.clusterRole("system:node") {
             $0.allow([.create], on: ["tokenreviews"], in: [.authentication])
@@ -253,7 +271,7 @@ extension RoleTable {
             $0.allow([.read, .create], on: ["nodes"])
             $0.allow([.patch, .update], on: ["nodes/status"])
             $0.allow([.patch, .update], on: ["nodes"])
-            $0.allow([.create, .patch, .update], on: ["events"])
+            $0.allowRecordingEvents()
             $0.allow([.read], on: ["pods"])
             $0.allow([.create, .delete], on: ["pods"])
             $0.allow([.patch, .update], on: ["pods/status"])
@@ -269,6 +287,9 @@ extension RoleTable {
             $0.allow([.read], on: ["csidrivers"], in: [.storage])
             $0.allow([.create, .delete, .get, .patch, .update], on: ["csinodes"], in: [.storage])
             $0.allow([.read], on: ["runtimeclasses"], in: [.node])
+            $0.allow([.get], on: ["resourceclaims"], in: [.resource])
+            $0.allow([.deletecollection], on: ["resourceslices"], in: [.resource])
+            $0.allow([.get], on: ["serviceaccounts"])
         }
         self.clusterRole("system:node-bootstrapper") {
             $0.allow([.read, .create], on: ["certificatesigningrequests"], in: [.certificates])
@@ -282,6 +303,7 @@ extension RoleTable {
             $0.allow([.list, .watch], on: ["endpoints", "services"])
             $0.allow([.read], on: ["nodes"])
             $0.allowRecordingEvents()
+            $0.allow([.list, .watch], on: ["servicecidrs"], in: [.networking])
             $0.allow([.list, .watch], on: ["endpointslices"], in: [.discovery])
         }
     }
@@ -296,14 +318,10 @@ extension RoleTable {
             $0.allow([.read], on: ["configmaps"], names: ["extension-apiserver-authentication"])
         }
         self.role("system::leader-locking-kube-controller-manager", namespace: "kube-system") {
-            $0.allow([.watch], on: ["configmaps"])
-            $0.allow([.get, .update], on: ["configmaps"], names: ["kube-controller-manager"])
             $0.allow([.read, .create, .update], on: ["leases"], in: [.coordination])
             $0.allow([.read, .create, .update], on: ["leasecandidates"], in: [.coordination])
         }
         self.role("system::leader-locking-kube-scheduler", namespace: "kube-system") {
-            $0.allow([.watch], on: ["configmaps"])
-            $0.allow([.get, .update], on: ["configmaps"], names: ["kube-scheduler"])
             $0.allow([.read, .create, .update], on: ["leases"], in: [.coordination])
             $0.allow([.read, .create, .update], on: ["leasecandidates"], in: [.coordination])
         }

@@ -2,6 +2,7 @@ extension RoleTable {
     /// The roles of the controllers, each bound to a service account of its own.
     mutating func addControllerPolicy() {
         self.addStorageControllers()
+        self.addDeviceControllers()
         self.addAccessControllers()
         self.addBatchControllers()
         self.addWorkloadControllers()
@@ -31,7 +32,6 @@ extension RoleTable {
             $0.allow([.patch, .update], on: ["persistentvolumeclaims/status"])
             $0.allow([.read], on: ["persistentvolumeclaims"])
             $0.allowRecordingEvents()
-            $0.allow([.get], on: ["services"])
         }
         self.controller("persistent-volume-binder") {
             $0.allow([.read, .create, .delete, .update], on: ["persistentvolumes"])
@@ -43,7 +43,6 @@ extension RoleTable {
             $0.allow([.list, .watch], on: ["nodes"])
             $0.allowRecordingEvents()
             $0.allow([.watch], on: ["events"])
-            $0.allow([.get], on: ["services"])
         }
         self.controller("pv-protection-controller") {
             $0.allow([.read, .update], on: ["persistentvolumes"])
@@ -51,8 +50,42 @@ extension RoleTable {
         }
         self.controller("pvc-protection-controller") {
             $0.allow([.read, .update], on: ["persistentvolumeclaims"])
+            $0.allow([.update], on: ["persistentvolumeclaims/status"])
             $0.allow([.read], on: ["pods"])
             $0.allowRecordingEvents()
+        }
+        self.controller("selinux-warning-controller") {
+            $0.allowRecordingEvents()
+            $0.allow([.read], on: ["persistentvolumes"])
+            $0.allow([.read], on: ["persistentvolumeclaims"])
+            $0.allow([.read], on: ["pods"])
+            $0.allow([.read], on: ["csidrivers"], in: [.storage])
+        }
+        self.controller("volumeattributesclass-protection-controller") {
+            $0.allow([.read], on: ["persistentvolumeclaims"])
+            $0.allow([.read], on: ["persistentvolumes"])
+            $0.allow([.read, .update], on: ["volumeattributesclasses"], in: [.storage])
+            $0.allowRecordingEvents()
+        }
+    }
+
+    private mutating func addDeviceControllers() {
+        self.controller("device-taint-eviction-controller") {
+            $0.allow([.read, .delete], on: ["pods"])
+            $0.allow([.patch, .update], on: ["pods/status"])
+            $0.allow([.read], on: ["resourceclaims"], in: [.resource])
+            $0.allow([.read], on: ["resourceslices"], in: [.resource])
+            $0.allow([.read], on: ["deviceclasses"], in: [.resource])
+            $0.allowRecordingEvents()
+        }
+        self.controller("resource-claim-controller") {
+            $0.allow([.read], on: ["pods"])
+            $0.allow([.update], on: ["pods/finalizers"])
+            $0.allow([.read, .create, .delete], on: ["resourceclaims"], in: [.resource])
+            $0.allow([.patch, .update], on: ["resourceclaims", "resourceclaims/status"], in: [.resource])
+            $0.allow([.patch, .update], on: ["pods/status"])
+            $0.allowRecordingEvents()
+            $0.allow([.patch, .update], on: ["resourceclaims/binding"], in: [.resource])
         }
     }
 
@@ -188,9 +221,9 @@ extension RoleTable {
             $0.allow([.create, .delete, .get, .patch, .update], on: ["pods"])
             $0.allow([.read, .create, .delete, .patch, .update], on: ["controllerrevisions"], in: [.apps])
             $0.allow([.read, .create], on: ["persistentvolumeclaims"])
-            $0.allowRecordingEvents()
             $0.allow([.delete, .update], on: ["persistentvolumeclaims"])
             $0.allow([.update], on: ["pods/finalizers"])
+            $0.allowRecordingEvents()
         }
     }
 
@@ -217,6 +250,13 @@ extension RoleTable {
         self.controller("route-controller") {
             $0.allow([.list, .watch], on: ["nodes"])
             $0.allow([.patch], on: ["nodes/status"])
+            $0.allowRecordingEvents()
+        }
+        self.controller("service-cidrs-controller") {
+            $0.allow([.read, .patch, .update], on: ["servicecidrs"], in: [.networking])
+            $0.allow([.patch, .update], on: ["servicecidrs/finalizers"], in: [.networking])
+            $0.allow([.patch, .update], on: ["servicecidrs/status"], in: [.networking])
+            $0.allow([.read], on: ["ipaddresses"], in: [.networking])
             $0.allowRecordingEvents()
         }
         self.controller("service-controller") {

@@ -4,19 +4,10 @@ extension RoleTable {
     /// The bootstrap policy of a cluster with these feature gates.
     static func builtIn(with features: FeatureGates) -> RoleTable {
         var table = Self.builtIn
-        if features.has(.dynamicResourceAllocation) { table.addDeviceAllocation() }
-        if features.has(.volumeAttributesClass) { table.addVolumeAttributesClasses() }
         if features.has(.clusterTrustBundle) { table.addTrustBundles() }
+        if features.has(.draDeviceTaintRules) { table.addDeviceTaintRules() }
+        if features.has(.storageVersionMigrator) { table.addStorageMigration() }
         return table
-    }
-
-    private mutating func addVolumeAttributesClasses() {
-        self.controller("volumeattributesclass-protection-controller") {
-            $0.allow([.read], on: ["persistentvolumeclaims"])
-            $0.allow([.read], on: ["persistentvolumes"])
-            $0.allow([.get, .list, .update, .watch], on: ["volumeattributesclasses"], in: [.storage])
-            $0.allowRecordingEvents()
-        }
     }
 
     private mutating func addTrustBundles() {
@@ -31,26 +22,22 @@ extension RoleTable {
         self.extend(clusterRole: "system:node") { $0.allow([.read], on: ["clustertrustbundles"], in: [.certificates]) }
     }
 
-    private mutating func addDeviceAllocation() {
-        self.controller("resource-claim-controller") {
-            $0.allow([.read], on: ["pods"])
-            $0.allow([.update], on: ["pods/finalizers"])
-            $0.allow([.create, .delete, .read], on: ["resourceclaims"], in: [.resource])
-            $0.allow([.patch, .update], on: ["resourceclaims", "resourceclaims/status"], in: [.resource])
-            $0.allow([.patch, .update], on: ["pods/status"])
-            $0.allowRecordingEvents()
+    private mutating func addDeviceTaintRules() {
+        self.extend(clusterRole: "system:controller:device-taint-eviction-controller") {
+            $0.allow([.patch, .update], on: ["devicetaintrules/status"], in: [.resource])
+            $0.allow([.read], on: ["devicetaintrules"], in: [.resource])
         }
         self.extend(clusterRole: "system:kube-scheduler") {
-            let verbs: [Verbs] = [.get, .list, .patch, .update, .watch]
-            $0.allow([.read], on: ["deviceclasses"], in: [.resource])
-            $0.allow(verbs, on: ["resourceclaims"], in: [.resource])
-            $0.allow(verbs, on: ["resourceclaims/status"], in: [.resource])
-            $0.allow(verbs, on: ["pods/finalizers"])
-            $0.allow([.read], on: ["resourceslices"], in: [.resource])
+            $0.allow([.read], on: ["devicetaintrules"], in: [.resource])
         }
-        self.extend(clusterRole: "system:node") {
-            $0.allow([.get], on: ["resourceclaims"], in: [.resource])
-            $0.allow([.deletecollection], on: ["resourceslices"], in: [.resource])
+    }
+
+    private mutating func addStorageMigration() {
+        self.controller("storage-version-migrator-controller") {
+            $0.allow([.create, .list, .patch], on: ["*"], in: [.any])
+            $0.allow([.get], on: ["customresourcedefinitions"], in: [.apiExtensions])
+            $0.allow([.patch], on: ["customresourcedefinitions/status"], in: [.apiExtensions])
+            $0.allow([.update], on: ["storageversionmigrations/status"], in: [.storageMigration])
         }
     }
 }

@@ -138,7 +138,7 @@ extension RoleTable {
             switch self {
             case .read: ["get", "list", "watch"]
             case .write: ["create", "delete", "deletecollection", "patch", "update"]
-            case .readWrite: (Self.read.names + Self.write.names).sorted()
+            case .readWrite: Self.read.names + Self.write.names
             default: [self.rawValue]
             }
         }
@@ -149,6 +149,7 @@ extension RoleTable {
         case core = ""
         case any = "*"
         case admissionRegistration = "admissionregistration.k8s.io"
+        case apiExtensions = "apiextensions.k8s.io"
         case apps
         case authentication = "authentication.k8s.io"
         case authorization = "authorization.k8s.io"
@@ -168,6 +169,7 @@ extension RoleTable {
         case rbac = "rbac.authorization.k8s.io"
         case resource = "resource.k8s.io"
         case storage = "storage.k8s.io"
+        case storageMigration = "storagemigration.k8s.io"
     }
 
     /// The policy rules of one role. `RoleTableTests` checks the resources that they name against the registry.
@@ -185,7 +187,7 @@ extension RoleTable {
             names: [String] = []
         ) {
             var rule = RBACV1.PolicyRule()
-            rule.verbs = verbs.flatMap(\.names)
+            rule.verbs = verbs.flatMap(\.names).sorted()
             rule.apiGroups = groups.map(\.rawValue)
             rule.resources = resources
             rule.resourceNames = names
@@ -196,7 +198,7 @@ extension RoleTable {
         @inline(never)
         mutating func allow(_ verbs: [Verbs], urls: [String]) {
             var rule = RBACV1.PolicyRule()
-            rule.verbs = verbs.flatMap(\.names)
+            rule.verbs = verbs.flatMap(\.names).sorted()
             rule.nonResourceURLs = urls
             self.all.append(rule)
         }

@@ -1,13 +1,13 @@
 /// One element of an `Accept` header, or the value of a `Content-Type` (RFC 9110 §8.3, §12.5.1).
-struct MediaRange: Hashable, Sendable {
-    var type: String
-    var subtype: String
+package struct MediaRange: Hashable, Sendable {
+    package var type: String
+    package var subtype: String
     /// The parameters but `q`.
-    var parameters: [String: String] = [:]
-    var quality = 1.0
+    package var parameters: [String: String] = [:]
+    package var quality = 1.0
 
     /// Nil when the text is no media range.
-    init?(_ text: some StringProtocol) {
+    package init?(_ text: some StringProtocol) {
         let parts = Substring(text).split(separator: ";").map { $0.trimmingSpaces() }
         guard let name = parts.first else { return nil }
         let types = name.split(separator: "/", maxSplits: 1)
@@ -31,16 +31,18 @@ struct MediaRange: Hashable, Sendable {
         }
     }
 
-    var name: String { "\(self.type)/\(self.subtype)" }
+    /// The type and subtype: `text/plain`.
+    package var name: String { "\(self.type)/\(self.subtype)" }
 
-    func matches(_ mediaType: String) -> Bool {
+    /// True if the range includes a media type.
+    package func matches(_ mediaType: String) -> Bool {
         if self.type == "*" { return self.subtype == "*" }
         if self.subtype == "*" { return mediaType.hasPrefix(self.type + "/") }
         return mediaType == self.name
     }
 
     /// The ranges of `Accept` headers, the most wanted first; equal ones in the order they were sent.
-    static func list(_ headers: [String]) -> [MediaRange] {
+    package static func list(_ headers: [String]) -> [MediaRange] {
         let ranges = headers.flatMap { $0.split(separator: ",").compactMap { MediaRange($0) } }
         // `sort` promises no stability, so the place decides between equals.
         return ranges.enumerated()
