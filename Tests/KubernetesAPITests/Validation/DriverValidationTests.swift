@@ -37,7 +37,7 @@ struct DriverValidationTests {
         let changed = good.replacing(#""nodeID":"n""#, with: #""nodeID":"m""#)
         #expect(
             try updateErrors(StorageV1.CSINode.self, changed, from: good) == [
-                #"CSINodeDriver: Invalid value: {"Name":"d.io","NodeID":"m","#
+                #"spec.drivers: Invalid value: {"Name":"d.io","NodeID":"m","#
                     + #""TopologyKeys":["a.b/zone"],"Allocatable":null}: field is immutable"#
             ]
         )
