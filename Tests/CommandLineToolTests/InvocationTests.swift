@@ -1,3 +1,4 @@
+import Documents
 import Testing
 
 @testable import CommandLineTool
@@ -19,6 +20,31 @@ struct InvocationTests {
         let invocation = Invocation(line.parts(" "))
         let arguments = try invocation.arguments().joined(separator: " ")
         #expect("\(invocation.path.joined(separator: " ")): \(arguments)" == expected)
+    }
+
+    @Test(arguments: [
+        ("-n p p web", "get: --output=wide --namespace=p pods web last"),
+        ("p -oname", "get: pods --output=name last"), ("get", "get: --show-labels"),
+        ("get --show-labels=false", "get: "),
+    ])
+    func aliasesAndDefaultsYieldToTheCommandLine(line: String, expected: String) throws {
+        let text = """
+            aliases: [{name: p, command: get, prependArgs: [pods], appendArgs: [last],
+              options: [{name: output, default: wide}]}]
+            defaults: [{command: get, options: [{name: show-labels, default: "true"}]}]
+            """
+        let invocation = try Preferences(document: YAMLReader.value(Array(text.utf8))).invocation(line.parts(" "))
+        #expect("\(invocation.path[0]): \(try invocation.arguments().joined(separator: " "))" == expected)
+    }
+
+    @Test(arguments: [
+        ("Allowlist", "sh", true), ("Allowlist", "ls", false), ("DenyAll", "sh", false), ("", "sh", false),
+    ])
+    func onlyAllowedCredentialPluginsRun(policy: String, listed: String, isAllowed: Bool) throws {
+        let document: JSONValue = [
+            "credentialPluginPolicy": .string(policy), "credentialPluginAllowlist": [["command": .string(listed)]],
+        ]
+        #expect(Preferences(document: document).allows(plugin: try #require(UserProgram("sh"))) == isAllowed)
     }
 
     @Test(arguments: [

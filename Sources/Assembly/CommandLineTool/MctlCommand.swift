@@ -60,7 +60,7 @@ package struct MctlCommand: AsyncParsableCommand {
         let arguments = Array(commandLine.dropFirst())
         if arguments.first == Completions.request { return await Completions.answer(Array(arguments.dropFirst())) }
         do {
-            let invocation = Invocation(arguments)
+            let invocation = try Preferences.load().invocation(arguments)
             if invocation.isUnknown { try PluginCommand.replaceProcess(with: arguments) }
             guard var command = try invocation.parse() else { return await Self.main(invocation.helpArguments) }
             try await command.run()

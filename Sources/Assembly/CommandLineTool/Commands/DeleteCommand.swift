@@ -18,6 +18,7 @@ struct DeleteCommand: SessionCommand {
     @Option(help: "Seconds given to terminate gracefully; negative: the default.") var gracePeriod: Int64 = -1
     @Flag(help: "Signal the resources to shut down now.") var now = false
     @Flag(help: "Delete at once, without waiting for the kubelet.") var force = false
+    @Flag(name: .shortAndLong, help: "List the resources, and ask before deleting them.") var interactive = false
     @Flag(help: "Treat \"resource not found\" as a successful delete.") var ignoreNotFound = false
     @Option(help: "Cascading deletion mode: background, orphan or foreground.") var cascade = "background"
     @Flag(inversion: .prefixedNo, help: "Wait for the resources to be gone.") var wait = true
@@ -40,6 +41,12 @@ struct DeleteCommand: SessionCommand {
         var (failures, broken, leaving) = ([any Error](), [any Error](), [(object: Manifest, uid: String)]())
         let objects = try await self.objects(session, failures: &broken)
         if objects.isEmpty, broken.isEmpty { session.terminal.write("No resources found\n") }
+        if self.interactive, !objects.isEmpty {
+            let heading = "You are about to delete the following \(objects.count) resource(s):"
+            session.terminal.write(lines: [heading] + objects.map(\.0.title))
+            session.terminal.write("Do you want to continue? (y/N): ")
+            guard readLine()?.lowercased() == "y" else { return session.terminal.write("deletion is cancelled\n") }
+        }
         for (object, isListed) in objects {
             do {
                 if let uid = try await writer.delete(object, options: options) { leaving.append((object, uid)) }

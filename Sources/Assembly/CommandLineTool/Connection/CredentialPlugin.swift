@@ -24,6 +24,9 @@ struct CredentialPlugin {
                 "executable \(name) not found" + (self.settings["installHint"]?.string.map { "\n\n" + $0 } ?? "")
             )
         }
+        guard try Preferences.load().allows(plugin: program) else {
+            throw Self.failure("\(name) is not allowed by the credentialPluginPolicy of your kuberc file")
+        }
         let isInteractive = mode != "Never" && Terminal.isTerminal(0)
         guard isInteractive || mode != "Always" else {
             throw Self.failure("\(name) needs a terminal, and standard input is none")

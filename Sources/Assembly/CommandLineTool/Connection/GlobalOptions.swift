@@ -23,6 +23,7 @@ struct GlobalOptions: ParsableArguments {
     @Option(name: .customLong("as"), help: "User to impersonate.") var asUser: String?
     @Option(help: "Group to impersonate; may be repeated.") var asGroup: [String] = []
     @Option(help: "UID to impersonate.") var asUid: String?
+    @Option(help: "Extra KEY=VALUE of the user to impersonate; may be repeated.") var asUserExtra: [String] = []
     @Option(help: "Time limit for each request, such as 5s; 0 for none.") var requestTimeout = "1m"
     @Option(name: [.customShort("v"), .customLong("v")], help: "Log level; from 6 on, each request is logged.")
     var verbosity = 0

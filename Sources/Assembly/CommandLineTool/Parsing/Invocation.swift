@@ -17,9 +17,11 @@ struct Invocation {
     private(set) var words: [String] = []
     /// The word that stands where a command's name could, and is none.
     private var stranger: String?
+    /// The place of that word among the arguments.
+    private(set) var strangerIndex: Int?
 
     init(_ arguments: [String]) {
-        var rest = arguments.first == "help" ? (arguments.dropFirst() + ["--help"])[...] : arguments[...]
+        var rest = arguments.first == "help" ? (arguments + ["--help"]).dropFirst() : arguments[...]
         while let word = rest.first, word != "--", !self.named.configuration.subcommands.isEmpty {
             if let next = self.subcommand(word) {
                 self.named = next
@@ -34,6 +36,7 @@ struct Invocation {
                 rest = rest.dropFirst(hasValue ? 2 : 1)
             } else {
                 self.stranger = word
+                self.strangerIndex = rest.startIndex
                 break
             }
         }
@@ -50,6 +53,16 @@ struct Invocation {
     var helpArguments: [String] { self.path + [self.words.contains(Self.dumpFlag) ? Self.dumpFlag : "--help"] }
 
     private var fullName: String { ([MctlCommand.name] + self.path).joined(separator: " ") }
+
+    /// Gives a flag a value unless the command line has one. Throws if the command lacks the flag.
+    mutating func setDefault(_ value: String, of flag: String) throws {
+        guard FlagTable(self.command).takesValue[flag] != nil else {
+            throw CommandError("kuberc: invalid flag \(flag) for command \(self.path.joined(separator: " "))")
+        }
+        let given = try self.arguments().prefix { $0 != "--" }.map { $0.cut(at: "=").head }
+        // A switch that is turned off leaves no argument, but it overrides the default by coming later.
+        if !given.contains("--\(flag)") { self.words.insert("--\(flag)=\(value)", at: 0) }
+    }
 
     /// Returns the command with its flags; nil if help is to be printed instead.
     func parse() throws -> (any AsyncParsableCommand)? {

@@ -371,6 +371,9 @@ reworded k delete -f data
 reworded k apply -f maps/m1.yaml, --prune -l set=m >/dev/null
 reworded k create clusterrole a --aggregation-rule=
 k get cm -o name
+printf 'apiVersion: kubectl.config.k8s.io/v1beta1\nkind: Preference\ndefaults: [{command: delete, options: [{name: interactive, default: "true"}]}]\n' > kuberc
+echo | KUBERC=kuberc k delete cm m1
+echo y | k delete -i cm made
 k delete cm m1 --dry-run=client
 k delete cm m1 --dry-run=server
 k delete cm m1 missing
