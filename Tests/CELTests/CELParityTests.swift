@@ -16,13 +16,12 @@ struct CELParityTests {
         #expect(try Self.result("'\(clause)'.format([\(number)])") == .success(.string(text)))
     }
 
-    @Test(arguments: ["[].map(x, x == 'a', x + x) == []", "''.lastIndexOf('') == 0"])
+    @Test(arguments: ["[].map(x, x == 'a', x + x) == []", "''.lastIndexOf('') == 0", "''.lastIndexOf('/') == -1"])
     func isTrue(_ text: String) throws {
         #expect(try Self.result(text) == .success(.bool(true)))
     }
 
     @Test(arguments: [
-        ("''.lastIndexOf('/')", "index out of range: -1"),
         ("cidr('::ffff:10.1.0.0/112')", "IPv4-mapped IPv6 address \"::ffff:10.1.0.0/112\" is not allowed"),
         ("cidr('fe80::2%lo/64')", "IPv6 zones cannot be present in a prefix"),
     ])

@@ -16,7 +16,9 @@ struct GuideTests {
         .deletingLastPathComponent()
     private static let guide = "Sources/Guide.docc"
     /// The pages with blocks to run, in the order in which they build on each other.
-    private static let tutorial = ["FirstApplication", "HelmAndKustomize", "History", "Storage", "Access", "AdmissionPolicies", "Backups"]
+    private static let tutorial = [
+        "FirstApplication", "HelmAndKustomize", "History", "Storage", "Access", "AdmissionPolicies", "Backups",
+    ]
 
     /// A cluster in the script's own directories, and the file that `docker save` would have written.
     private static let prelude = ShellScript.text("Guide/prelude")

@@ -24,10 +24,7 @@ struct CELText {
         case ("indexOf", 1, 0): return .int(Int64(self.index(of: texts[0], from: 0) ?? -1))
         case ("indexOf", 1, 1):
             return try self.index(of: texts[0], offset: numbers[0]) { self.index(of: texts[0], from: $0) }
-        case ("lastIndexOf", 1, 0):
-            // cel-go starts at the last code point, and so fails on an empty string.
-            let start = self.scalars.count - (texts[0].isEmpty ? 0 : 1)
-            return try self.index(of: texts[0], offset: start) { self.lastIndex(of: texts[0], to: $0) }
+        case ("lastIndexOf", 1, 0): return .int(Int64(self.lastIndex(of: texts[0], to: self.scalars.count) ?? -1))
         case ("lastIndexOf", 1, 1):
             return try self.index(of: texts[0], offset: numbers[0]) { self.lastIndex(of: texts[0], to: $0) }
         case ("charAt", 0, 1):
