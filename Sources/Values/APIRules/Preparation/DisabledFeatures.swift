@@ -61,6 +61,8 @@ package enum DisabledFeatures {
             case .message(let inner): Self.collect(from: inner, &features)
             case .list(let values):
                 for case .message(let inner) in values { Self.collect(from: inner, &features) }
+            case .map(let entries):
+                for case .message(let inner) in entries.values { Self.collect(from: inner, &features) }
             default: break
             }
         }
@@ -71,21 +73,16 @@ package enum DisabledFeatures {
         for field in plan.fields where features.contains(field.feature) && message[field.number] != nil {
             message[field.number] = nil
         }
-        for number in plan.children {
-            switch message[number] {
+        func cleared(_ value: Value) -> Value {
+            switch value {
             case .message(var inner):
                 Self.drop(features, from: &inner)
-                message[number] = .message(inner)
-            case .list(let values):
-                message[number] = .list(
-                    values.map { value in
-                        guard case .message(var inner) = value else { return value }
-                        Self.drop(features, from: &inner)
-                        return .message(inner)
-                    }
-                )
-            default: break
+                return .message(inner)
+            case .list(let values): return .list(values.map(cleared))
+            case .map(let entries): return .map(entries.mapValues(cleared))
+            default: return value
             }
         }
+        for number in plan.children { message.update(number) { $0 = $0.map(cleared) } }
     }
 }
