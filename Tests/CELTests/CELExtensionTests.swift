@@ -16,7 +16,7 @@ struct CELExtensionTests {
         "['aaa', 'c', 'bb'].sortBy(x, x.size()) == ['c', 'bb', 'aaa']",
         "[1, 2].first().value() == 1 && [1, 2].last().value() == 2 && ![].first().hasValue()",
         "optional.unwrap([optional.of(1), optional.none()]) == [1] && [optional.of(1)].unwrapOpt() == [1]",
-        "[1, 2].existsOne(x, x == 2) && [5, 5].exists_one(i, x, i == 1)",
+        "[1, 2].existsOne(i, x, x == 2) && [5, 5].exists_one(i, x, i == 1)",
         "cel.bind(x, 2, cel.bind(x, x + 1, x) + x) == 5", "cel.bind(x, 1 / 0, true)",
         "a.Point{x: 1,}.x == 1 && a.Point{?x: optional.none()} == a.Point{} && a.Point{x: 1} != a.Point{x: 2}",
     ])
@@ -39,7 +39,7 @@ struct CELExtensionTests {
     @Test(arguments: [
         ("b.Point{}", "undeclared reference to 'b.Point'"), ("a.Point{y: 1}", "undefined field 'y'"),
         ("a.Point{x: 'a'}", "expected type of field 'x' is 'int' but provided type is 'string'"),
-        ("[[1]].sort()", "no matching overload for 'sort'"),
+        ("[[1]].sort()", "no matching overload for 'sort'"), ("[1].existsOne(x, true)", "undeclared reference"),
     ])
     func isRefused(_ text: String, _ part: String) {
         let error = #expect(throws: CELCompileError.self) { try Self.result(text) }

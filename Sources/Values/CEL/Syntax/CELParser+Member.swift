@@ -173,6 +173,8 @@ extension CELParser {
         guard let macro = CELComprehension.Macro(rawValue: name == "exists_one" ? "existsOne" : name) else {
             return nil
         }
+        // The spelling `existsOne` takes only two variables.
+        if name == "existsOne", arguments.count == 2 { return nil }
         for count in 1...2 where macro.arguments(variables: count)?.contains(arguments.count) == true {
             var variables: [String] = []
             for argument in arguments.prefix(count) {
