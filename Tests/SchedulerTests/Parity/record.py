@@ -44,7 +44,7 @@ CONFIGURATION = {"apiVersion": "kubescheduler.config.k8s.io/v1", "kind": "KubeSc
 
 def call(method, path, body=None):
     kind = "application/merge-patch+json" if method == "PATCH" else "application/json"
-    request = urllib.request.Request(f"{server}/{path}", body and json.dumps(body).encode(), {"Content-Type": kind}, method=method)
+    request = urllib.request.Request(f"{server}/{path}", body and json.dumps(body, separators=(",", ":")).encode(), {"Content-Type": kind}, method=method)
     try:
         return json.load(urllib.request.urlopen(request))
     except urllib.error.HTTPError as error:
