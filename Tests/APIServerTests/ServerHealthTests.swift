@@ -31,15 +31,18 @@ struct ServerHealthTests {
                     [+]poststarthook/start-apiextensions-controllers ok
                     [+]poststarthook/crd-informer-synced ok
                     [+]poststarthook/start-system-namespaces-controller ok
+                    [+]poststarthook/peer-endpoint-reconciler-controller ok
                     [+]poststarthook/start-cluster-authentication-info-controller ok
                     [+]poststarthook/start-kube-apiserver-identity-lease-controller ok
                     [+]poststarthook/start-kube-apiserver-identity-lease-garbage-collector ok
+                    [+]poststarthook/storage-readiness ok
                     [+]poststarthook/start-legacy-token-tracking-controller ok
                     [+]poststarthook/start-service-ip-repair-controllers ok
                     [+]poststarthook/rbac/bootstrap-roles ok
                     [+]poststarthook/scheduling/bootstrap-system-priority-classes ok
                     [+]poststarthook/priority-and-fairness-config-producer ok
                     [+]poststarthook/bootstrap-controller ok
+                    [+]poststarthook/start-kubernetes-service-cidr-controller ok
                     [+]poststarthook/start-kube-aggregator-informers ok
                     [+]poststarthook/apiservice-status-local-available-controller ok
                     [+]poststarthook/apiservice-status-remote-available-controller ok
@@ -65,7 +68,7 @@ struct ServerHealthTests {
             #expect(indicators.contains(#"kubernetes_healthchecks_total{name="log",status="success",type="readyz"} 1"#))
             #expect(!indicators.contains("nothing"))
             let status = try await server.send("GET", "/statusz").text
-            #expect(status.contains("Paths: /flagz /healthz /livez /metrics /readyz /version\n"))
+            #expect(status.contains("Paths: /flagz /healthz /livez /metrics /readyz /statusz /version\n"))
             #expect(try await server.send("GET", "/version")["minCompatibilityMinor"] == "35")
         }
     }

@@ -227,8 +227,8 @@ struct FieldApplicationTests {
         (#"{"set":["a","a"]}"#, #".set: duplicate entries for key [="a"]"#),
         (
             #"{"items":[{"value":1}]}"#,
-            #".items: element 0: associative list with keys has an element that omits key field "name" "#
-                + "(and doesn't have default value)"
+            #".items: element 0: associative list with keys has an element that omits all key fields ["name"] "#
+                + "(and doesn't have default values for any key fields)"
         ),
         (#"{"items":[null]}"#, ".items: element 0: associative list with keys may not have a null element"),
         (#"{"atom":{"c":1}}"#, ".atom.c: field not declared in schema"),

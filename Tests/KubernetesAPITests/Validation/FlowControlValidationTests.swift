@@ -79,7 +79,7 @@ struct FlowControlValidationTests {
         (
             #""type":"Exempt","limited":{"limitResponse":{"type":"Reject"}}"#,
             [
-                #"spec.type: Invalid value: "Exempt": type must be 'Exempt' if and only if name is 'exempt'"#,
+                #"spec.type: Invalid value: "Exempt": must be 'Exempt' if and only if `name` is 'exempt'"#,
                 "spec.limited: Forbidden: must be nil if the type is not Limited",
             ]
         ),

@@ -89,12 +89,12 @@ struct FieldValidation {
                 return "associative list without keys has an element that's an explicit null"
             }
         }
-        guard case .object(let object) = element else {
+        guard case .object = element else {
             let kind = element == .null ? "a null element" : "non-map elements"
             return "associative list with keys may not have \(kind)"
         }
-        let missing = names.first { object[$0] == nil && list.keyDefault($0) == nil } ?? ""
-        return "associative list with keys has an element that omits key field \(GoSyntax.quoted(missing)) "
-            + "(and doesn't have default value)"
+        let keys = names.map(GoSyntax.quoted).joined(separator: " ")
+        return "associative list with keys has an element that omits all key fields [\(keys)] "
+            + "(and doesn't have default values for any key fields)"
     }
 }

@@ -51,10 +51,11 @@ extension OwnershipTree {
         var keys: [FieldPathElement.Key] = []
         keys.reserveCapacity(names.count)
         for name in names {
-            guard let value = element.member(name)?.scalar ?? self.keyDefault(name) else { return nil }
+            guard let value = element.member(name)?.scalar ?? self.keyDefault(name) else { continue }
             keys.append(FieldPathElement.Key(name: name, value: value))
         }
-        return keys
+        // An object may leave out some of its keys, but not all.
+        return keys.count == names.count || (!keys.isEmpty && !element.members.isEmpty) ? keys : nil
     }
 
     func member(_ name: String) -> Self? {

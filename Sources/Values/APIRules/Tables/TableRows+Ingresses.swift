@@ -24,7 +24,9 @@ extension TableRows {
                 let kind = parameters.apiGroup.map { "\(parameters.kind).\($0)" } ?? parameters.kind
                 return "\(kind)/\(parameters.name)"
             }
-            return [name, .string(ingressClass.spec.controller), .string(CellText.orNone(parameters)), age]
+            let isDefault = ingressClass.metadata.annotations["ingressclass.kubernetes.io/is-default-class"] == "true"
+            let title = isDefault ? .string("\(ingressClass.metadata.name) (default)") : name
+            return [title, .string(ingressClass.spec.controller), .string(CellText.orNone(parameters)), age]
         }
         rows.add(
             NetworkingV1.NetworkPolicy.self,

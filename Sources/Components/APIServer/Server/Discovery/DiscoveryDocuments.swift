@@ -4,7 +4,7 @@ internal import Wire
 /// The documents of discovery, made from the resource table.
 struct DiscoveryDocuments: Sendable {
     /// The paths for diagnosis that `/statusz` lists.
-    static let diagnosticPaths = ["/healthz", "/livez", "/metrics", "/readyz", "/version"]
+    static let diagnosticPaths = ["/healthz", "/livez", "/metrics", "/readyz", "/statusz", "/version"]
 
     private let discovered: DiscoveredGroups
 

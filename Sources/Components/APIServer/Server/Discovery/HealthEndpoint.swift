@@ -16,15 +16,18 @@ struct HealthEndpoint: Sendable {
         "poststarthook/start-apiextensions-controllers",
         "poststarthook/crd-informer-synced",
         "poststarthook/start-system-namespaces-controller",
+        "poststarthook/peer-endpoint-reconciler-controller",
         "poststarthook/start-cluster-authentication-info-controller",
         "poststarthook/start-kube-apiserver-identity-lease-controller",
         "poststarthook/start-kube-apiserver-identity-lease-garbage-collector",
+        "poststarthook/storage-readiness",
         "poststarthook/start-legacy-token-tracking-controller",
         "poststarthook/start-service-ip-repair-controllers",
         "poststarthook/rbac/bootstrap-roles",
         "poststarthook/scheduling/bootstrap-system-priority-classes",
         "poststarthook/priority-and-fairness-config-producer",
         "poststarthook/bootstrap-controller",
+        "poststarthook/start-kubernetes-service-cidr-controller",
         "poststarthook/start-kube-aggregator-informers",
         "poststarthook/apiservice-status-local-available-controller",
         "poststarthook/apiservice-status-remote-available-controller",
@@ -118,6 +121,8 @@ struct HealthEndpoint: Sendable {
         let isStarved = await self.starvation.isStarved()
         let problem = await self.storeProblem()
         var checks: [Check] = [("ping", !isStarved, "no thread is free to serve requests"), ("log", true, "")]
+        // This server does not connect to itself, so it has no such certificate that could expire.
+        if !isReadiness { checks.append(("loopback-serving-certificate", true, "")) }
         checks.append(("etcd", problem == nil, "etcd failed: \(problem ?? "")"))
         if isReadiness {
             // A read-only store fails this check, as it does etcd's `/health`. Liveness is not affected, because a

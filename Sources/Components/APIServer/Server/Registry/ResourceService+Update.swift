@@ -17,8 +17,8 @@ extension ResourceService {
             }
             return encoder.response(try encoder.encode(updated))
         } catch let error as StatusError where Self.isAbsence(error, call) {
-            try call.requireUID(sent.objectMeta.uid, stored: "")
             guard call.codec.definition.strategy.allowsCreateOnUpdate else { throw error }
+            try call.requireUID(sent.objectMeta.uid, stored: "")
             let created = try await self.create(sent, call)
             return encoder.response(try encoder.encode(created), status: 201)
         }

@@ -49,7 +49,7 @@ struct WatchSession: Sendable {
             initial: reader,
             values: values,
             cursor: reader.revision,
-            marksInitialEnd: self.options.sendsInitialEvents == true && self.options.allowsBookmarks
+            marksInitialEnd: self.options.allowsBookmarks
         )
     }
 

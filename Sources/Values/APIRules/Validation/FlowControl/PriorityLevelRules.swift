@@ -14,7 +14,7 @@ enum PriorityLevelRules {
             let spec = level.spec
             var errors: [FieldError] = []
             if (level.metadata.name == "exempt") != (spec.type == .exempt) {
-                let detail = "type must be 'Exempt' if and only if name is 'exempt'"
+                let detail = "must be 'Exempt' if and only if `name` is 'exempt'"
                 errors.append(.invalid(path.child("type"), spec.type, detail))
             }
             switch spec.type {
