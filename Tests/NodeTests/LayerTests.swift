@@ -232,7 +232,7 @@ import Testing
             let system = LinuxSystemCalls()
             var host = HostMounts(system, bundle: path, users: nil)
             defer { for target in HostMounts.present(in: path) { try? system.unmount(target) } }
-            let merged = try host.image(layers)
+            let merged = try host.image(layers, subPath: "")
             #expect(try Files.names(in: merged).count == 257)
             #expect(Files.line(merged + "/top") == "255")
             #expect(try system.mountTable().entries.contains { $0.root.hasSuffix("/layers/0") }, "it is seen in use")
