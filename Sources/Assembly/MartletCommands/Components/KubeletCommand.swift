@@ -37,7 +37,7 @@ struct KubeletCommand: AsyncParsableCommand {
         let files = CertificateFiles(logger)
         var settings = try self.flags.settings()
         settings.serverCertificate = try self.flags.certificates.servingCertificate(files)
-        settings.configuration.features.logThoseWithoutEffect(to: logger)
+        settings.features.logThoseWithoutEffect(to: logger)
         let ready = settings
         guard let kubeconfig = self.kubeconfig else {
             guard self.flags.certificates.bootstrapKubeconfig == nil else {
