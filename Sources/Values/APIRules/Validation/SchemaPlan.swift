@@ -28,7 +28,7 @@ struct SchemaPlan: Sendable {
     private static let mayBeEmpty: TextSet = [
         "k8s.io.api.apps.v1.StatefulSetSpec.serviceName", "k8s.io.api.core.v1.HTTPHeader.value",
         "k8s.io.api.core.v1.Sysctl.value", "k8s.io.api.storage.v1.TokenRequest.audience",
-        "k8s.io.api.discovery.v1.ForZone.name",
+        "k8s.io.api.discovery.v1.ForZone.name", "k8s.io.apimachinery.pkg.apis.meta.v1.GroupResource.group",
     ]
 
     /// The enum fields for which the schema lists only some values. Their kinds have rules of their own.

@@ -176,7 +176,7 @@ extension ResourceTable {
         self.clusterScoped("certificatesigningrequests", CertificatesV1.CertificateSigningRequest.schema)
             .shortNames("csr").stored(hash: "95fRKMXA+00=").resets("spec")
             .subresource("approval", resetting: ["spec", "status.certificate"]).status(resetting: "spec")
-        self.group("certificates.k8s.io", version: "v1alpha1", priority: 17300, versionPriority: 1, isPreferred: false)
+        self.group("certificates.k8s.io", version: "v1beta1", priority: 17300, versionPriority: 9, isPreferred: false)
         self.clusterScoped("clustertrustbundles", CertificatesV1beta1.ClusterTrustBundle.schema)
             .behind(.clusterTrustBundle).stored(hash: "v5yhuVertL4=").requiresResourceVersion()
     }
@@ -288,7 +288,6 @@ extension ResourceTable {
             .stored(hash: "K+m6uJwbjGY=")
         self.clusterScoped("volumeattachments", StorageV1.VolumeAttachment.schema)
             .stored(hash: "tJx/ezt6UDU=").requiresResourceVersion().status(resetting: "metadata", "spec")
-        self.group("storage.k8s.io", version: "v1beta1", priority: 16800, versionPriority: 9, isPreferred: false)
         self.clusterScoped("volumeattributesclasses", StorageV1.VolumeAttributesClass.schema).shortNames("vac")
             .stored(hash: "tIjydgKBC5w=")
     }
