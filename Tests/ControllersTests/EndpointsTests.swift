@@ -59,7 +59,7 @@ struct EndpointsTests {
         #expect(endpoints.subsets.count == 1)
         #expect(endpoints.subsets[0].addresses.map(\.targetRef?.name) == ["a", "b"])
         #expect(endpoints.subsets[0].ports.map(\.port) == [8080])
-        #expect(endpoints.metadata.labels == ["team": "a"])
+        #expect(endpoints.metadata.labels == ["team": "a", "endpoints.kubernetes.io/managed-by": "endpoint-controller"])
         let slices = simulation.world.list(DiscoveryV1.EndpointSlice.self)
         #expect(slices.count == 1)
         #expect(slices[0].metadata.labels["kubernetes.io/service-name"] == "web")
@@ -148,8 +148,6 @@ struct EndpointsTests {
         simulation.settle()
         let subset = try #require(simulation.world.get(CoreV1.Endpoints.self, self.key)?.subsets.first)
         #expect(subset.addresses.isEmpty && subset.notReadyAddresses.count == 1)
-        let labels = simulation.world.get(CoreV1.Endpoints.self, self.key)?.metadata.labels
-        #expect(labels?["endpoints.kubernetes.io/managed-by"] == "endpoint-controller")
         var endpoint = try #require(simulation.world.list(DiscoveryV1.EndpointSlice.self).first?.endpoints.first)
         #expect(endpoint.conditions.ready == false && endpoint.conditions.serving == false)
         simulation.change(CoreV1.Service.self, self.key) { $0.spec.publishNotReadyAddresses = true }

@@ -35,12 +35,7 @@ struct ServiceValidationTests {
         // Another service's address, taken for one of the other family.
         (
             #""clusterIP":"10.0.0.1","clusterIPs":["10.0.0.1","::ffff:10.0.0.2"],"ipFamilies":["IPv4","IPv6"]"#,
-            [
-                #"spec.clusterIPs: Invalid value: ["10.0.0.1","::ffff:10.0.0.2"]: may specify no more than "#
-                    + "one IP for each IP family",
-                #"spec.clusterIPs[1]: Invalid value: "::ffff:10.0.0.2": expected an IPv6 value as indicated by "#
-                    + "`ipFamilies[1]`",
-            ]
+            [#"spec.clusterIPs[1]: Invalid value: "::ffff:10.0.0.2": must not be an IPv4-mapped IPv6 address"#]
         ),
         (
             #""clusterIP":"None","clusterIPs":["None","10.0.0.2"]"#,
@@ -153,10 +148,15 @@ struct ServiceValidationTests {
         let slice =
             #"{"metadata":{"name":"s","namespace":"n"},"addressType":"\#(type)","ports":[],"#
             + #""endpoints":[{"addresses":["\#(address)"]}]}"#
-        let sliceErrors = obstacle.map { [#"endpoints[0].addresses[0]: Invalid value: "\#(address)": \#($0)"#] } ?? []
+        let mapped = type == "IPv4" && address.contains(":") ? "must not be an IPv4-mapped IPv6 address" : nil
+        let long = address.hasPrefix("0:") ? #"must be in canonical form ("::1")"# : nil
+        func texts(_ field: String, _ details: String?...) -> [String] {
+            details.compactMap(\.self).map { #"\#(field): Invalid value: "\#(address)": \#($0)"# }
+        }
+        let sliceErrors = texts("endpoints[0].addresses[0]", mapped, long, obstacle)
         #expect(try creationErrors(DiscoveryV1.EndpointSlice.self, slice) == sliceErrors)
         let endpoints = #"{"metadata":{"name":"s","namespace":"n"},"subsets":[{"addresses":[{"ip":"\#(address)"}]}]}"#
-        let errors = obstacle.map { [#"subsets[0].addresses[0].ip: Invalid value: "\#(address)": \#($0)"#] } ?? []
+        let errors = texts("subsets[0].addresses[0].ip", mapped, obstacle)
         #expect(try creationErrors(CoreV1.Endpoints.self, endpoints) == errors)
     }
 
@@ -164,13 +164,13 @@ struct ServiceValidationTests {
     private static let linkLocal = "may not be in the link-local range (169.254.0.0/16, fe80::/10)"
     private static let multicast = "may not be in the link-local multicast range (224.0.0.0/24, ff02::/10)"
 
-    @Test(arguments: ["127.1", "010.0.0.1", "10.0.0.1 ", "localhost", "fe80::1%eth0", ""])
+    @Test(arguments: ["127.1", "10.0.0.1 ", "localhost", "fe80::1%eth0", ""])
     func otherTextIsNoAddress(address: String) throws {
         let slice =
             #"{"metadata":{"name":"s","namespace":"n"},"addressType":"IPv4","ports":[],"#
             + #""endpoints":[{"addresses":["\#(address)"]}]}"#
         let place = #"endpoints[0].addresses[0]: Invalid value: "\#(address)": must be a valid"#
         let errors = try creationErrors(DiscoveryV1.EndpointSlice.self, slice)
-        #expect(errors == ["\(place) IPv4 address", "\(place) IP address"])
+        #expect(errors == ["\(place) IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)"])
     }
 }
