@@ -127,7 +127,7 @@ struct SigningRequestTests {
                 #""conditions":[\#(self.condition("Approved")),\#(self.condition("Denied"))]"#
             )
             #expect(
-                both["message"]?.string == start + #"status.conditions[1].type: Invalid value: "Denied": Approved and "#
+                both["message"]?.string == start + #"status.conditions: Invalid value: "Denied": Approved and "#
                     + "Denied conditions are mutually exclusive"
             )
             let undone = try await self.patch(server, "approval", #""conditions":[]"#)

@@ -29,6 +29,7 @@ struct CELCostEstimateTests {
         ("self.any.foo.bar == 1", 3), ("'a' in self.list", 12), ("self.list.isSorted()", 52),
         ("self.list.sort()", 223), ("self.list.distinct()", 213), ("self.list.slice(1, 3)", 15), ("lists.range(5)", 16),
         ("dyn(self.text).contains('a')", 7), ("[self.text][0].contains('a')", 17),
+        ("self.list.transformMap(i, x, x)", 73),
     ])
     func estimates(_ text: String, _ cost: UInt64) throws {
         let program = try CELProgram(text, environment: Self.environment)

@@ -10,7 +10,7 @@ struct CELParityTests {
     @Test(arguments: [
         ("%.2f", "-1234567.891", "-1,234,567.89"), ("%.0f", "123456.0", "123,456"), ("%.2f", "-0.0", "0.00"),
         ("%f", "'-Infinity'", "-∞"), ("%e", "'NaN'", "   NaN"),
-        ("%e", "1052.5", "1.052500\u{202F}×\u{202F}10⁰³"), ("%.1e", "0.00096", "9.600000\u{202F}×\u{202F}10⁻⁰⁴"),
+        ("%e", "1052.5", "1.052500×10⁰³"), ("%.1e", "0.00096", "9.600000×10⁻⁰⁴"),
     ])
     func formatsForALocale(_ clause: String, _ number: String, _ text: String) throws {
         #expect(try Self.result("'\(clause)'.format([\(number)])") == .success(.string(text)))

@@ -62,7 +62,7 @@ struct RuleCostTests {
         (text(max: 10), "format.uri().validate(self) == null", 131), (text(max: 10), "isIP(self)", 5),
         (text(max: 10), "isCIDR(self) || isQuantity(self)", 10), (text(max: 10), "ip.isCanonical(self)", 9),
         (text("duration"), "self == null", 2), (array(text(max: 10), 10), "dyn(self).join() == 'a'", 2),
-        (#"{"x-kubernetes-int-or-string":true,"maxLength":5}"#, "self.contains('a')", 314_574),
+        (#"{"x-kubernetes-int-or-string":true,"maxLength":5}"#, "self.contains('a')", 3),
         (
             #"{"type":"object","properties":{"str":{"type":"string"},"before":{"type":"string","maxLength":2},"#
                 + #""after":{"type":"string","maxLength":4}}}"#,

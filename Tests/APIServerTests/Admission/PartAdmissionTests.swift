@@ -144,9 +144,9 @@ struct PartAdmissionTests {
         let key = try await ServiceAccountKey()
         try await TestServer.run {
             $0.serviceAccountKey = key
-            $0.authorizationModes = ["AlwaysAllow"]
             $0.enabledAdmissionPlugins = ["NodeRestriction"]
         } _: { server in
+            try await server.grant("system:node:mine", verb: "create", on: "pods/binding")
             try await server.make(Self.core + "serviceaccounts", #"{"metadata":{"name":"bot"}}"#)
             let account = #","serviceAccountName":"bot","nodeName""#
             for name in ["mine", "other"] {

@@ -179,7 +179,8 @@ struct CELCostEstimator {
         case .existsOne: result = (0, 2, 2, .bool)
         case .filter: result = (Self.listCost, 3 + Self.listCost, 1, .list(element))
         case .map, .transformList: result = (Self.listCost, 2 + Self.listCost, 1, .list(transform?.type ?? element))
-        case .transformMap, .transformMapEntry: result = (Self.mapCost, 2, 1, .map(.dyn, transform?.type ?? .dyn))
+        case .transformMap: result = (Self.mapCost, 3, 1, .map(.dyn, transform?.type ?? .dyn))
+        case .transformMapEntry: result = (Self.mapCost, 2, 1, .map(.dyn, transform?.type ?? .dyn))
         }
         let count = self.size(range)
         let round = result.round.plus(predicate ?? 0).plus(transform?.cost ?? 0)

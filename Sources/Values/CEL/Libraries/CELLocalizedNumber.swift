@@ -12,13 +12,13 @@ enum CELLocalizedNumber {
         }
     }
 
-    /// Formats a number like `1.234500 × 10⁰³`, always with six decimals, and pads it on the left to `width`.
+    /// Formats a number like `1.234500×10⁰³`, always with six decimals, and pads it on the left to `width`.
     static func scientific(_ number: Double, width: Int) -> String {
         let text = Self.signed(number) { magnitude in
             let parts = CELDecimalText.text(magnitude, 6, isScientific: true).utf8.split(separator: UInt8(ascii: "e"))
             let sign = parts[1].first == UInt8(ascii: "-") ? "⁻" : ""
             let digits = parts[1].dropFirst().map { String(Self.superscripts[Int($0 - UInt8(ascii: "0"))]) }
-            return "\(String(decoding: parts[0], as: UTF8.self))\u{202F}×\u{202F}10\(sign)\(digits.joined())"
+            return "\(String(decoding: parts[0], as: UTF8.self))×10\(sign)\(digits.joined())"
         }
         return String(repeating: " ", count: max(0, width - text.unicodeScalars.count)) + text
     }
