@@ -19,9 +19,10 @@ for name in plain waiting; do
     [ $name = waiting ] || eventually k -n dra exec $name -- ls /scratch
 done
 eventually shows pod/waiting '{..message}' '1 cannot allocate all claims'
-echo "== health"; health='{..allocatedResourcesStatus[0].name} {..resources[0].health} {..resources[0].message}'
+echo "== health"
+health='{range .status.containerStatuses[0].allocatedResourcesStatus[*]}{.name} {..health} {..message}{end}'
 eventually shows pod/picky "$health" '.* Healthy'
-k -n dra exec picky -- touch /scratch/large/broken; eventually shows pod/picky "$health" 'Unhealthy.*'
+k -n dra exec picky -- sh -c '> /scratch/large/broken'; eventually shows pod/picky "$health" 'Unhealthy.*'
 echo "== pod resources"
 $PYTHON -c 'import grpc, sys; print(grpc.insecure_channel(sys.argv[1]).unary_unary(sys.argv[2])(b""))' \
     unix://$D/data/kubelet/pod-resources/kubelet.sock /v1.PodResourcesLister/List | grep -o 'directory=[a-z]*'
@@ -41,6 +42,6 @@ echo "== taint"; manifest 2 | create >/dev/null
 eventually shows devicetaintrule/repair '{..message}' '1 pod would be evicted'
 k patch devicetaintrule repair -p '{"spec": {"taint": {"effect": "NoExecute"}}}' >/dev/null
 eventually shows pods '{.items[*].metadata.name}' '^plain waiting$'
-k delete devicetaintrule repair >/dev/null; eventually k -n dra exec waiting -- find /scratch -mindepth 1
+k delete devicetaintrule repair >/dev/null; eventually k -n dra exec waiting -- ls -d /scratch/large
 echo "== namespace"; k delete namespace dra >/dev/null
 k get resourceclaims,resourceclaimtemplates -A; ls /run/cdi
