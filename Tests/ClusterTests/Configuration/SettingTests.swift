@@ -42,7 +42,7 @@ struct SettingTests {
             .controllerManager: ControllerManagerCommand.helpMessage(),
         ]
         for (component, help) in helps {
-            let names = help.matches(of: /\n  (?:-., )?--([a-z][a-z-]+)/).map { String($0.1) }
+            let names = help.matches(of: /\n  (?:-., )?--([a-z][a-z0-9-]+)/).map { String($0.1) }
             let missing = names.filter { name in
                 let flag = component.flag(name)
                 return Setting.byFlag[Setting.equivalents[flag] ?? flag] == nil && Setting.constants[flag] == nil

@@ -7,13 +7,8 @@ enum NodeRules {
 
     static func register(_ table: inout ValidationRules.Registration) {
         table.always(CoreV1.Node.self) { node in
-            Self.taintErrors(node.spec.taints) + Self.amountErrors(node.status) + Self.featureErrors(node.status)
-                + Self.networkErrors(node.spec.podCIDRs, "spec.podCIDRs")
-        }
-        table.onCreate(CoreV1.Node.self) { node in
-            guard let bytes = node.status.nodeInfo.swap?.capacity, bytes <= 0 else { return [] }
-            // Kubernetes reports the error under this path.
-            return [.invalid("metadata.nodeSwapStatus.capacity", .integer(bytes), "must be greater than zero")]
+            Self.taintErrors(node.spec.taints) + Self.amountErrors(node.status) + Self.swapErrors(node.status)
+                + Self.featureErrors(node.status) + Self.networkErrors(node.spec.podCIDRs, "spec.podCIDRs")
         }
         table.onStatus(CoreV1.Node.self) { node, _ in Self.amountErrors(node.status) + Self.featureErrors(node.status) }
         table.onUpdate(CoreV1.Node.self) { node, old in
@@ -32,6 +27,12 @@ enum NodeRules {
             }
             return errors
         }
+    }
+
+    private static func swapErrors(_ status: CoreV1.NodeStatus) -> [FieldError] {
+        guard let bytes = status.nodeInfo.swap?.capacity, bytes <= 0 else { return [] }
+        // Kubernetes reports the error under this path.
+        return [.invalid("metadata.nodeSwapStatus.capacity", .integer(bytes), "must be greater than zero")]
     }
 
     private static func amountErrors(_ status: CoreV1.NodeStatus) -> [FieldError] {
