@@ -83,10 +83,7 @@ struct PodSecurityTests {
         ),
         (
             "", #","securityContext":{"appArmorProfile":{"type":"Unconfined"}}"#,
-            // New pods have an annotation for the field.
-            #"forbidden AppArmor profiles (container "a" and annotation "#
-                + #""container.apparmor.security.beta.kubernetes.io/a" must not set AppArmor profile type to "#
-                + #""Unconfined", "unconfined")"#
+            #"forbidden AppArmor profile (container "a" must not set AppArmor profile type to "Unconfined")"#
         ),
     ])
     func baselineRefuses(spec: String, container: String, violation: String) async throws {

@@ -40,17 +40,15 @@ extension PodSecurityChecks {
             key.hasPrefix(Self.appArmorAnnotation) && !value.isEmpty && value != "runtime/default"
                 && !value.hasPrefix("localhost/")
         }
-        bad.formUnion(annotations.values)
-        let list = annotations.keys.sorted()
-        let marks =
-            list.isEmpty ? [] : ["\(PodUnderCheck.plural("annotation", list.count)) \(PodUnderCheck.quoted(list))"]
+        let values = bad.sorted() + annotations.map { "\($0.key)=\(GoSyntax.quoted($0.value))" }.sorted()
+        let marks = annotations.isEmpty ? [] : [PodUnderCheck.plural("annotation", annotations.count)]
         let own = PodUnderCheck.setters(pod: isPodBad, names)
         let setters = (own.isEmpty ? [] : [own]) + marks
         guard !setters.isEmpty else { return nil }
         return PodSecurityViolation(
-            reason: PodUnderCheck.plural("forbidden AppArmor profile", bad.count),
+            reason: PodUnderCheck.plural("forbidden AppArmor profile", values.count),
             detail: "\(setters.joined(separator: " and ")) must not set AppArmor profile type to "
-                + PodUnderCheck.quoted(bad.sorted())
+                + PodUnderCheck.quoted(values)
         )
     }
 
