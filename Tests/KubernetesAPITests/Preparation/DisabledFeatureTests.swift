@@ -10,31 +10,18 @@ struct DisabledFeatureTests {
 
     private static func dropped(_ pod: CoreV1.Pod, from old: CoreV1.Pod? = nil) -> CoreV1.Pod {
         var object = pod.underlying
-        DisabledFeatures.drop(from: &object, unlessIn: old?.underlying)
+        let gates = FeatureGates(without: [.envFiles, .hostnameOverride, .podLevelResources])
+        DisabledFeatures.drop(from: &object, unlessIn: old?.underlying, gates)
         return CoreV1.Pod(underlying: object)
     }
 
     @Test(arguments: [
-        (#"{"hostUsers":false,"hostNetwork":true}"#, #"{"hostNetwork":true}"#),
+        (#"{"hostnameOverride":"a","hostUsers":false}"#, #"{"hostUsers":false}"#),
         (#"{"resources":{"limits":{"cpu":"1"}},"containers":[{"name":"c"}]}"#, #"{"containers":[{"name":"c"}]}"#),
+        (#"{"schedulingGroup":{"podGroupName":"g"}}"#, "{}"),
         (
-            #"{"securityContext":{"supplementalGroupsPolicy":"Strict","seLinuxChangePolicy":"Recursive"}}"#,
-            #"{"securityContext":{}}"#
-        ),
-        (
-            #"{"containers":[{"name":"c","resizePolicy":[{"resourceName":"cpu","restartPolicy":"NotRequired"}]}]}"#,
-            #"{"containers":[{"name":"c"}]}"#
-        ),
-        (
-            #"{"containers":[{"name":"c","securityContext":{"procMount":"Unmasked"}}]}"#,
-            #"{"containers":[{"name":"c","securityContext":{"procMount":"Default"}}]}"#
-        ),
-        (
-            #"{"volumes":[{"name":"i","image":{"reference":"r"}},{"name":"e","emptyDir":{}}],"#
-                + #""initContainers":[{"name":"n","volumeMounts":["#
-                + #"{"name":"i","mountPath":"/i"},{"name":"e","mountPath":"/e"}]}]}"#,
-            #"{"volumes":[{"name":"e","emptyDir":{}}],"initContainers":[{"name":"n","#
-                + #""volumeMounts":[{"name":"e","mountPath":"/e"}]}]}"#
+            #"{"containers":[{"env":[{"name":"A","valueFrom":{"fileKeyRef":{"key":"A"}}}]}]}"#,
+            #"{"containers":[{"env":[{"name":"A","valueFrom":{}}]}]}"#
         ),
     ])
     func aNewPodLosesWhatBelongsToThem(_ sent: String, _ kept: String) throws {
@@ -46,7 +33,7 @@ struct DisabledFeatureTests {
     }
 
     @Test func soDoesItsStatus() throws {
-        let status = #"{"containerStatuses":[{"name":"c","user":{"linux":{"uid":1}},"resources":{}}]}"#
+        let status = #"{"containerStatuses":[{"name":"c","stopSignal":"SIGTERM"}]}"#
         let pod = Self.dropped(try Self.pod("{}", status: status))
         #expect(pod == (try Self.pod("{}", status: #"{"containerStatuses":[{"name":"c"}]}"#)))
     }

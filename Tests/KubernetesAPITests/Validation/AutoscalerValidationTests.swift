@@ -49,8 +49,8 @@ struct AutoscalerValidationTests {
         (
             #"{"type":"ContainerResource","containerResource":{"name":"x","container":"C","target":{"type":"Value"}}}"#,
             [
-                #".containerResource.name: Invalid value: x: must be a standard resource type or fully qualified"#,
-                #".containerResource.name: Invalid value: x: must be a standard resource for containers"#,
+                #".containerResource.name: Invalid value: "x": must be a standard resource type or fully qualified"#,
+                #".containerResource.name: Invalid value: "x": must be a standard resource for containers"#,
                 #".containerResource.container: Invalid value: "C": a lowercase RFC 1123 label must consist of lower "#
                     + "case alphanumeric characters or '-', and must start and end with an alphanumeric "
                     + "character (e.g. "

@@ -74,13 +74,12 @@ struct ContainerValidationTests {
         (
             #""securityContext":{"allowPrivilegeEscalation":false,"capabilities":{"add":["CAP_SYS_ADMIN"]}}"#,
             [
-                #"securityContext: Invalid value: {"Capabilities":null,"Privileged":true,"SELinuxOptions":null,"#
+                #"securityContext: Invalid value: {"Capabilities":{"Add":["CAP_SYS_ADMIN"],"Drop":null},"#
+                    + #""Privileged":null,"SELinuxOptions":null,"#
                     + #""WindowsOptions":null,"RunAsUser":null,"RunAsGroup":null,"RunAsNonRoot":null,"#
                     + #""ReadOnlyRootFilesystem":null,"AllowPrivilegeEscalation":false,"ProcMount":null,"#
                     + #""SeccompProfile":null,"AppArmorProfile":null}: "#
-                    + "cannot set `allowPrivilegeEscalation` "
-                    + "to false "
-                    + "and `capabilities.Add` CAP_SYS_ADMIN"
+                    + "cannot set `allowPrivilegeEscalation` to false and `capabilities.Add` CAP_SYS_ADMIN"
             ]
         ),
     ])

@@ -104,8 +104,8 @@ struct DriverValidationTests {
             """
         #expect(
             try creationErrors(NodeV1.RuntimeClass.self, bad) == [
-                #"overhead.limits[x]: Invalid value: x: must be a standard resource type or fully qualified"#,
-                #"overhead.limits[x]: Invalid value: x: must be a standard resource for containers"#,
+                #"overhead.limits[x]: Invalid value: "x": must be a standard resource type or fully qualified"#,
+                #"overhead.limits[x]: Invalid value: "x": must be a standard resource for containers"#,
                 #"scheduling.tolerations[0].operator: Unsupported value: "x": supported values: "Equal", "Exists""#,
             ]
         )

@@ -169,7 +169,7 @@ struct JobValidationTests {
         let resource = try #require(BatchV1.Job.resourceDefinition)
         let errors = Validation.create(message, resource).map(\.description)
         #expect(errors.count == 1)
-        #expect(errors[0].hasPrefix("spec.template.metadata.labels[batch.kubernetes.io/job-name]: Invalid value: map["))
+        #expect(errors[0].hasPrefix("spec.template.metadata.labels[batch.kubernetes.io/job-name]: Invalid value: {"))
         #expect(errors[0].hasSuffix(": must be 'j'"))
     }
 

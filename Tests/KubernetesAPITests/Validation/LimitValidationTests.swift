@@ -12,8 +12,8 @@ struct LimitValidationTests {
             #""hard":{"pods":"1.5","cpu":"-1","made-up":"1","count/widgets.example.com":"2"}"#,
             [
                 #"spec.hard[cpu]: Invalid value: "-1": must be greater than or equal to 0"#,
-                #"spec.hard[made-up]: Invalid value: made-up: must be a standard resource type or fully qualified"#,
-                #"spec.hard[made-up]: Invalid value: made-up: must be a standard resource for quota"#,
+                #"spec.hard[made-up]: Invalid value: "made-up": must be a standard resource type or fully qualified"#,
+                #"spec.hard[made-up]: Invalid value: "made-up": must be a standard resource for quota"#,
                 #"spec.hard[pods]: Invalid value: "1500m": must be an integer"#,
             ]
         ),
