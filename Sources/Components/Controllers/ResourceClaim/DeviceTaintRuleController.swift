@@ -38,7 +38,8 @@ package struct DeviceTaintRuleController: Controller {
             new.reason = old == nil || old?.reason == "NotStarted" ? "NotStarted" : "Completed"
             guard !pods.isEmpty else { break }
             (new.status, new.reason) = (.true, "PodsPendingEviction")
-            new.message = "\(Self.count(pods.count, "pod needs", "pods need")) to be evicted in \(Self.places(pods))."
+            new.message =
+                "\(Self.count(pods.count, "pod needs", or: "pods need")) to be evicted in \(Self.places(pods))."
         case .noneValue:
             guard old == nil else { return Reconciliation() }
             (new.reason, new.message) = ("NoEffect", Self.preview(of: rule, world))
@@ -77,18 +78,18 @@ package struct DeviceTaintRuleController: Controller {
             }
         }
         return """
-            \(Self.count(published, "published device", "published devices")) selected. \
-            \(Self.count(allocated, "allocated device", "allocated devices")) selected. \
-            \(Self.count(pods.count, "pod", "pods")) would be evicted in \(Self.places(pods)) if the effect was \
+            \(Self.count(published, "published device", or: "published devices")) selected. \
+            \(Self.count(allocated, "allocated device", or: "allocated devices")) selected. \
+            \(Self.count(pods.count, "pod", or: "pods")) would be evicted in \(Self.places(pods)) if the effect was \
             NoExecute. This information will not be updated again. Recreate the DeviceTaintRule to trigger an update.
             """
     }
 
     private static func places(_ pods: Set<ObjectKey>) -> String {
-        Self.count(Set(pods.map(\.namespace)).count, "namespace", "different namespaces")
+        Self.count(Set(pods.map(\.namespace)).count, "namespace", or: "different namespaces")
     }
 
-    private static func count(_ count: Int, _ one: String, _ many: String) -> String {
+    private static func count(_ count: Int, _ one: String, or many: String) -> String {
         "\(count) \(count == 1 ? one : many)"
     }
 }
