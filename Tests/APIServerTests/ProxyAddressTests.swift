@@ -20,6 +20,7 @@ struct ProxyAddressTests {
     @Test func podsAreNotAtLoopbackOrLinkLocalAddresses() async throws {
         try await TestServer.run {
             $0.disabledAdmissionPlugins = ["ServiceAccount"]
+            $0.features = FeatureGates([], without: [.strictIPCIDRValidation])
         } _: { server in
             let pod = #"{"metadata":{"name":"p"},"spec":{"containers":[{"name":"c","image":"i"}]}}"#
             try await server.make(Self.core + "/pods", pod)
