@@ -79,7 +79,7 @@ struct PythonDynamicClientTests {
         """##
 
     private static let builtInAnswers = ##"""
-        version 1 32
+        version 1 36
         found v1 configmaps True ['create', 'delete', 'deletecollection', 'get', 'list', 'patch', 'update', 'watch']
         parts ['scale', 'status']
         search ['events.k8s.io/v1', 'v1']
@@ -134,7 +134,7 @@ struct PythonDynamicClientTests {
         made = things.create(namespace="default", body=thing("t", 1))
         say("create", made.spec.n, made.metadata.generation)
         try: things.create(namespace="default", body=thing("u", 9))
-        except UnprocessibleEntityError as e: say("invalid", e.status, e.reason, e.body.decode().strip())
+        except UnprocessibleEntityError as e: say("invalid", e.status, e.reason, e.body.strip())
         def patch(to, body): return to.patch(namespace="default", name="t", body=body, \##
         content_type="application/merge-patch+json")
         try: things.patch(namespace="default", name="t", body={"spec": {"n": 2}})

@@ -19,7 +19,7 @@ struct PythonErrorTests {
 
     private static let manifests = ##"""
         import tempfile
-        from kubernetes import utils
+        from kubernetes import dynamic, utils
         def create(text, **options):
             with tempfile.NamedTemporaryFile("w", suffix=".yaml") as f:
                 f.write(text); f.flush()
@@ -64,7 +64,11 @@ struct PythonErrorTests {
         say("went on", core.read_namespaced_config_map("l3", "default").metadata.name)
         create("{apiVersion: v1, kind: ConfigMap, metadata: {name: dry}}", dry_run="All")
         create("{apiVersion: v1, kind: ConfigMap, metadata: {name: l1}, data: {a: b}}", apply=True)
-        create("{apiVersion: apps/v1, kind: Deployment, metadata: {name: e}, spec: {replicas: two}}")
+        # The typed client refuses to send a value of the wrong type.
+        body = {"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "e"}, "spec": {"replicas": "two"}}
+        untyped = dynamic.DynamicClient(client.ApiClient())
+        try: untyped.request("post", "/apis/apps/v1/namespaces/default/deployments", body)
+        except ApiException as e: say("failed", e.status, e.reason, json.loads(e.body)["message"])
         try: core.read_namespaced_config_map("dry", "default")
         except ApiException as e: say("dry", e.status)
         """##
@@ -91,6 +95,7 @@ struct PythonErrorTests {
         """##
 
     private static let errors = ##"""
+        from kubernetes import dynamic
         def fails(name, call, *arguments, **options):
             try: say(name, "did not fail", call(*arguments, **options))
             except ApiException as e:
@@ -103,7 +108,10 @@ struct PythonErrorTests {
         fails("other", create, "default", {"metadata": {"name": "a", "namespace": "b"}})
         fails("kind", create, "default", {"kind": "Secret", "apiVersion": "v1", "metadata": {"name": "a"}})
         fails("version", create, "default", {"kind": "ConfigMap", "apiVersion": "v2", "metadata": {"name": "a"}})
-        fails("strict", create, "default", {"metadata": {"name": "a"}, "x": 1}, field_validation="Strict")
+        # The typed client refuses to send an unknown field.
+        untyped = dynamic.DynamicClient(client.ApiClient())
+        fails("strict", untyped.request, "post", "/api/v1/namespaces/default/configmaps",
+            {"metadata": {"name": "a"}, "x": 1}, query_params=[("fieldValidation", "Strict")])
         fails("field", core.list_namespaced_pod, "default", field_selector="spec.nope=1")
         fails("match", maps, "default", resource_version_match="Exact")
         fails("words", maps, "default", resource_version_match="Foo", resource_version="1")

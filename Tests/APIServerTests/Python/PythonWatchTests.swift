@@ -43,7 +43,7 @@ struct PythonWatchTests {
             meta = e["raw_object"]["metadata"]
             say("initial", e["type"], e["raw_object"]["kind"], meta.get("name"), meta.get("annotations"))
         for e in watch.Watch().stream(maps, "default", field_selector="metadata.name=w2", timeout_seconds=1, \##
-        pretty=True):
+        pretty="true"):
             say("pretty", e["type"])
         def reason(e): return e.reason.split(" (")[0]
         def fails(name, **options):
