@@ -10,7 +10,7 @@ package protocol AdmissionPolicySpec: Sendable {
     var matchConditions: [AdmissionRegistrationV1.MatchCondition] { get }
     /// The named expressions that later ones may use.
     var variables: [AdmissionRegistrationV1.Variable] { get }
-    /// Whether an error in the policy refuses the write.
+    /// The effect of an error in the policy: it refuses the write, or is ignored.
     var failurePolicy: AdmissionRegistrationV1.FailurePolicy? { get }
 }
 

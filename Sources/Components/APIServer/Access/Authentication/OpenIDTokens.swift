@@ -10,7 +10,7 @@ internal import Transport
 /// Authenticates the tokens of one OpenID Connect provider. Its keys are fetched when they are first needed, and again
 /// when a token is signed with an unknown key.
 final class OpenIDTokens: TokenVerifier {
-    /// What the metrics say about the fetches of keys.
+    /// The latest fetches of keys, for metrics.
     struct Fetches {
         /// The time of the latest fetch by its result, `success` or `failure`.
         var times: [String: Instant] = [:]

@@ -37,7 +37,7 @@ struct MutatingPolicies: AdmissionStep {
         guard attributes.operation != .delete else { return }
         let invocations = try await self.policies.invocations(for: attributes)
         guard !invocations.isEmpty else { return }
-        var inputs = PolicyInputs(
+        var inputs = ExpressionInputCache(
             namespace: try await self.policies.namespace(of: attributes),
             authorizer: self.authorizer
         )
@@ -73,7 +73,7 @@ struct MutatingPolicies: AdmissionStep {
     private func invoke(
         _ invocation: Policies.Invocation,
         on attributes: inout AdmissionAttributes,
-        inputs: inout PolicyInputs
+        inputs: inout ExpressionInputCache
     ) async throws -> [String?] {
         let (policy, definition) = (invocation.policy, invocation.definition)
         let names = [policy.name, invocation.binding.metadata.name]

@@ -18,7 +18,7 @@ struct ValidatingPolicies: AdmissionStep {
     func validate(_ attributes: inout AdmissionAttributes) async throws {
         let invocations = try await self.policies.invocations(for: attributes)
         guard !invocations.isEmpty else { return }
-        var inputs = PolicyInputs(
+        var inputs = ExpressionInputCache(
             namespace: try await self.policies.namespace(of: attributes),
             authorizer: self.authorizer
         )

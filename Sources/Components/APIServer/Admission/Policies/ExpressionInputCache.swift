@@ -2,7 +2,7 @@ internal import KubernetesAPI
 internal import Wire
 
 /// The CEL variables of one write. They are converted again only if the object or the wanted version has changed.
-struct PolicyInputs {
+struct ExpressionInputCache {
     private let namespace: CoreV1.Namespace?
     private let checks: AuthorizationChecks
     private var latest: (kind: GroupVersionKind, object: Message, input: ExpressionInput)?
