@@ -32,7 +32,7 @@ struct KubectlExploringTests {
             Cluster info dumped to D/dump
             ./default/deployments.json
             ./kube-system/deployments.json
-            Server Version: v1.32
+            Server Version: v1.36
             readyz check passed
             """,
             "who": """

@@ -9,7 +9,7 @@ struct MctlNodeTests {
         KubectlScript.compare(
             output,
             [
-                "version": "Client Version: v1.32\nServer Version: v1.32\n1",
+                "version": "Client Version: v1.36\nServer Version: v1.36\n1",
                 "autoscale": """
                 horizontalpodautoscaler.autoscaling/web autoscaled
                 error: cannot autoscale a Node: it has no scale subresource

@@ -66,7 +66,7 @@ package struct ClusterOptions: Hashable, Sendable {
     package var forcesNewCluster = false
     /// The validity period of the components' certificates; they are renewed after two thirds of it.
     package var certificateValidity = Duration.seconds(365 * 86_400)
-    /// Feature gates enabled beyond the defaults of Kubernetes 1.32.
+    /// The feature gates of all components.
     package var features = FeatureGates()
     /// The API server's admission plugins.
     package var admission = AdmissionOptions.cluster

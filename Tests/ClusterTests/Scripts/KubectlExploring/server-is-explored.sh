@@ -11,7 +11,7 @@ echo "== info"
 k cluster-info | sed 's/\x1b[^m]*m//g' | head -1
 k cluster-info dump --output-directory=$D/dump | sed "s,$D,D,"
 (cd $D/dump; find . -name 'deployments.json' | sort)
-k version | grep -oE 'Server Version: v1.32'
+k version | grep -oE 'Server Version: v1.36'
 k get --raw '/readyz?verbose' | tail -1
 echo "== who"
 k auth whoami | head -3 | tr -s ' '
