@@ -79,7 +79,7 @@ enum RoleEdges {
            +watch:discovery.k8s.io/endpointslices -patch:discovery.k8s.io/endpointslices
         account=ephemeral-volume-controller +get:core/pods -create:core/pods +watch:core/persistentvolumeclaims
            -update:core/persistentvolumeclaims
-        account=expand-controller +get:core/persistentvolumes -create:core/persistentvolumes +get:core/services
+        account=expand-controller +get:core/persistentvolumes -create:core/persistentvolumes -get:core/services
            -watch:core/services
         account=generic-garbage-collector +delete:example.com/widgets -create:example.com/widgets
         account=horizontal-pod-autoscaler +get:autoscaling/horizontalpodautoscalers
@@ -95,7 +95,7 @@ enum RoleEdges {
            -update:example.com/widgets
         account=node-controller +delete:core/nodes -create:core/nodes +watch:core/pods -update:core/pods
         account=persistent-volume-binder +create:core/persistentvolumes -deletecollection:core/persistentvolumes
-           +get:core/services -watch:core/services
+           -get:core/services -watch:core/services
         account=pod-garbage-collector +delete:core/pods -create:core/pods +patch:core/pods/status
            -watch:core/pods/status
         account=pv-protection-controller +get:core/persistentvolumes -create:core/persistentvolumes
@@ -144,18 +144,18 @@ enum RoleEdges {
         user=system:kube-scheduler +create:coordination.k8s.io/leases -delete:coordination.k8s.io/leases
            +watch:storage.k8s.io/csistoragecapacities -update:storage.k8s.io/csistoragecapacities
            +get:core/persistentvolumes -create:core/persistentvolumes +watch:core/persistentvolumeclaims
-           -deletecollection:core/persistentvolumeclaims +watch:core/configmaps@kube-system
+           -deletecollection:core/persistentvolumeclaims -watch:core/configmaps@kube-system
            -watch:core/configmaps@default -create:core/configmaps@kube-system
            +watch:coordination.k8s.io/leasecandidates@kube-system
            +watch:coordination.k8s.io/leasecandidates@default +create:core/bindings +create:core/pods/binding
            -create:core/pods -update:core/pods +update:core/pods/status -delete:core/nodes -get:core/secrets
-           +get:core/configmaps@kube-system=kube-scheduler -get:core/configmaps@kube-system=other
+           -get:core/configmaps@kube-system=kube-scheduler -get:core/configmaps@kube-system=other
            +get:core/configmaps@kube-system=extension-apiserver-authentication
            +update:coordination.k8s.io/leases@default=kube-scheduler
            +update:coordination.k8s.io/leases@kube-system=other -update:coordination.k8s.io/leases@default=other
            +patch:core/persistentvolumes -escalate:rbac.authorization.k8s.io/clusterroles
         role=system:kubelet-api-admin +get:core/nodes -create:core/nodes +frobnicate:core/nodes/stats
-           +proxy:core/nodes +create:core/nodes/proxy -get:core/nodes/configz
+           +proxy:core/nodes +create:core/nodes/proxy +get:core/nodes/configz
         group=system:monitoring +get:/readyz/x -post:/readyz/x +get:/metrics +get:/metrics/slis
            -get:/metrics/cadvisor +get:/readyz/etcd
         role=system:node +create:authentication.k8s.io/tokenreviews -delete:authentication.k8s.io/tokenreviews

@@ -201,6 +201,7 @@ package struct ProtobufJSONEncoder: ~Copyable {
         let isValue = if case .singular = field.label { !field.isPointer } else { false }
         let isSet = found >= 0 && (!isValue || !self.isZero(field.kind, found))
         if !isSet, field.isLeftOut { return }
+        let (start, wasFirst) = (self.output.count, isFirst)
         if !isFirst { self.raw(",") }
         isFirst = false
         let end = self.output.count + field.name.count
@@ -210,7 +211,13 @@ package struct ProtobufJSONEncoder: ~Copyable {
         self.output.truncate(to: end)
         guard isSet else { return try self.absent(field, depth: depth) }
         switch field.label {
-        case .singular: try self.value(field, found, depth: depth)
+        case .singular:
+            try self.value(field, found, depth: depth)
+            // An unset time has several encodings, so it is known by its `null`, which `omitzero` leaves out.
+            if field.kind == .message, isValue, field.isLeftOut, self.output[end] == UInt8(ascii: "n") {
+                self.output.truncate(to: start)
+                isFirst = wasFirst
+            }
         case .repeated:
             self.raw("[")
             var link = found
@@ -232,7 +239,7 @@ package struct ProtobufJSONEncoder: ~Copyable {
         let span = self.spans[found]
         return switch kind {
         case .string, .bytes: span.start == span.end
-        case .message: span.start == span.end && span.next < 0
+        case .message: false
         // A varint has seven value bits per byte and must be decoded; a fixed-width number uses all eight.
         case .double, .float: self.input[span.start..<span.end].allSatisfy { $0 == 0 }
         case .int32, .uint32: UInt32(truncatingIfNeeded: self.number(span)) == 0
