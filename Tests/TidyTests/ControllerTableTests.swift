@@ -3,7 +3,7 @@ import Testing
 
 /// The table of controllers in `Sources/Components/Controllers/README.md`.
 struct ControllerTableTests {
-    /// The names that kube-controller-manager 1.32 takes for `--controllers`, without their suffix.
+    /// The names that kube-controller-manager 1.36 takes for `--controllers`, without their suffix.
     private static let upstream = """
         bootstrap-signer certificatesigningrequest-approving certificatesigningrequest-cleaner
         certificatesigningrequest-signing cloud-node-lifecycle clusterrole-aggregation cronjob daemonset deployment
@@ -11,7 +11,8 @@ struct ControllerTableTests {
         garbage-collector horizontal-pod-autoscaler job kube-apiserver-serving-clustertrustbundle-publisher
         legacy-serviceaccount-token-cleaner namespace node-ipam node-lifecycle node-route persistentvolume-attach-detach
         persistentvolume-binder persistentvolume-expander persistentvolume-protection persistentvolumeclaim-protection
-        pod-garbage-collector replicaset replicationcontroller resourceclaim resourcequota root-ca-certificate-publisher
+        pod-garbage-collector podcertificaterequest-cleaner podgroup-protection replicaset replicationcontroller
+        resourceclaim resourcepoolstatusrequest resourcequota root-ca-certificate-publisher
         selinux-warning service-cidr service-lb serviceaccount serviceaccount-token statefulset storage-version-migrator
         storageversion-garbage-collector taint-eviction token-cleaner ttl-after-finished ttl
         validatingadmissionpolicy-status volumeattributesclass-protection
