@@ -18,7 +18,7 @@ struct DisabledFeatureTests {
     @Test(arguments: [
         (#"{"hostnameOverride":"a","hostUsers":false}"#, #"{"hostUsers":false}"#),
         (#"{"resources":{"limits":{"cpu":"1"}},"containers":[{"name":"c"}]}"#, #"{"containers":[{"name":"c"}]}"#),
-        (#"{"schedulingGroup":{"podGroupName":"g"}}"#, "{}"),
+        (#"{"schedulingGroup":{"podGroupName":"g"},"hostPID":true}"#, #"{"hostPID":true}"#),
         (
             #"{"containers":[{"env":[{"name":"A","valueFrom":{"fileKeyRef":{"key":"A"}}}]}]}"#,
             #"{"containers":[{"env":[{"name":"A","valueFrom":{}}]}]}"#
