@@ -23,7 +23,7 @@ struct EnvironmentFile: Sendable {
     /// The path on the host, for messages.
     let path: String
     private var values: TextMap<String> = [:]
-    /// Why the file could not be read to its end. The variables before that place are still valid.
+    /// The first syntax error. The variables before it are still valid.
     private var problem: String?
 
     init(_ bytes: [UInt8], path: String) {

@@ -7,7 +7,7 @@ internal import Wire
 /// The containers are killed and removed, so that the pod starts as a new one does, but in the same sandbox and with
 /// the same volumes. Ephemeral containers go on running.
 struct PodRestart: Sendable {
-    /// What the pod's machine has to do for the restart.
+    /// The next step for the pod's machine.
     enum Step {
         /// No restart is under way.
         case idle

@@ -2,7 +2,7 @@ internal import Documents
 internal import KubernetesAPI
 internal import Wire
 
-/// What a resize shows in the pod's status and events. The status is also the only record that the next kubelet has.
+/// A resize in the pod's status and events. The status is also the only record that the next kubelet has.
 extension PodResize {
     /// The resources of a pod as a whole, with its overhead.
     struct Totals: Sendable {
