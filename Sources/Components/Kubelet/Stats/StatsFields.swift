@@ -31,19 +31,21 @@ struct StatsFields {
     /// Returns the pressure stall information of a runtime's stats (KEP-4205); nil if they have none.
     static func psi(_ stats: CRI.PsiStats) -> JSONValue? {
         guard stats.underlying.has(1) || stats.underlying.has(2) else { return nil }
-        let times = [stats.full, stats.some].map { Self.times($0.total, $0.avg10, $0.avg60, $0.avg300) }
+        let times = [stats.full, stats.some].map {
+            Self.times($0.total, short: $0.avg10, medium: $0.avg60, long: $0.avg300)
+        }
         return ["full": times[0], "some": times[1]]
     }
 
     static func psi(_ stall: PressureStall?) -> JSONValue? {
         guard let stall else { return nil }
         let times = [stall.full, stall.some].map {
-            Self.times($0.nanoseconds, $0.average10, $0.average60, $0.average300)
+            Self.times($0.nanoseconds, short: $0.average10, medium: $0.average60, long: $0.average300)
         }
         return ["full": times[0], "some": times[1]]
     }
 
-    private static func times(_ total: UInt64, _ short: Double, _ medium: Double, _ long: Double) -> JSONValue {
+    private static func times(_ total: UInt64, short: Double, medium: Double, long: Double) -> JSONValue {
         ["total": Self.number(total), "avg10": .double(short), "avg60": .double(medium), "avg300": .double(long)]
     }
 
