@@ -133,13 +133,11 @@ struct KubeletFlagsTests {
     }
 
     /// Every field stands for a flag that there is.
-    @Test func allFieldsAreFlags() {
-        for (path, field) in KubeletConfigurationField.all.sorted(by: { $0.key < $1.key }) {
-            let value = [.number, .count].contains(field.form) ? "1" : "true"
-            #expect(throws: Never.self, "\(path)") {
-                try KubeletCommand.make(["--kubeconfig", "/k", "--\(field.flag)=\(value)"])
-            }
+    @Test func allFieldsAreFlags() throws {
+        let flags = KubeletConfigurationField.all.values.map { field in
+            "--\(field.flag)=\([.number, .count].contains(field.form) ? "1" : "true")"
         }
+        _ = try KubeletCommand.make(["--kubeconfig", "/k"] + Set(flags).sorted())
     }
 
     @Test(arguments: [
