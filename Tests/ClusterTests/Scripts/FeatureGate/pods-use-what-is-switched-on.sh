@@ -19,7 +19,7 @@ k apply -f $D/pod.yaml; k wait --for=condition=Ready pod/p --timeout=120s
 echo "== users"
 k exec p -- sh -c 'id -u; read inside outside count </proc/self/uid_map
     [ $outside -gt 0 ] && echo $inside $count; echo x > /own/x && echo written'
-echo "== image"; k exec p -- busybox cmp /bin/busybox /tools/bin/busybox && k exec p -- test -x /part/busybox && echo same
+echo "== image"; k exec p -- busybox cmp /bin/busybox /tools/bin/busybox && k exec p -- busybox test -x /part/busybox && echo same
 k exec p -- sh -c 'echo x > /tools/x' | grep -o 'Read-only file system'
 echo "== resize"
 resize() {
