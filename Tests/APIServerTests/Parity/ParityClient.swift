@@ -16,7 +16,8 @@ struct ParityClient {
     private static let maskedTexts = [
         "[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}", #"(?!2020)\d{4}-\d\d-\d\dT[\d:.]+Z"#, #"\b10(\.\d+){3}"#,
         #"(?<=kube-api-access-|generated-)\w{5}"#, #"(?<=X509SHA256=)\w+"#, "0xc[0-9a-f]{9}", #"^(\d+[smhdy])+$"#,
-        #"(?<=resourceVersion\W{1,5}|current: |record \()\d+"#, #"fd00:96::([0-9a-f]:[0-9a-f]{1,4}\b|[0-9a-f]{3,4}\b|$)"#,
+        #"(?<=resourceVersion\W{1,5}|current: |record \()\d+"#,
+        #"fd00:96::([0-9a-f]:[0-9a-f]{1,4}\b|[0-9a-f]{3,4}\b|$)"#,
     ]
 
     let client: HTTPClient
