@@ -54,4 +54,11 @@ struct EnvironmentFileTests {
             }
         }
     }
+
+    @Test func theNumberOfLinesIsLimited() throws {
+        let full = [UInt8](repeating: UInt8(ascii: "\n"), count: 32_767) + Array("A='1'\n".utf8)
+        #expect(try EnvironmentFile(full, path: "f").value(of: "A") == "1")
+        let longer = EnvironmentFile(full + Array("B='2'".utf8), path: "f")
+        #expect(throws: StartFailure.self) { try longer.value(of: "A") }
+    }
 }

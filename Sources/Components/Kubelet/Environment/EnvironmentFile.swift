@@ -28,7 +28,13 @@ struct EnvironmentFile: Sendable {
 
     init(_ bytes: [UInt8], path: String) {
         self.path = path
-        let lines = bytes.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
+        // Even an empty line takes 64 bytes here, which are not charged to the pod.
+        let linesMax = 32_768
+        let lines = bytes.split(separator: UInt8(ascii: "\n"), maxSplits: linesMax, omittingEmptySubsequences: false)
+        guard lines.dropFirst(linesMax).allSatisfy(\.isEmpty) else {
+            self.problem = "the file has more than \(linesMax) lines"
+            return
+        }
         var rest = lines.map { $0.last == UInt8(ascii: "\r") ? $0.dropLast() : $0 }[...]
         while self.problem == nil, let line = rest.popFirst()?.drop(while: Self.isBlank) {
             let number = rest.startIndex
