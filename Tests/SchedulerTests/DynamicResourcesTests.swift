@@ -324,6 +324,19 @@ final class DynamicResourcesTests {
         #expect(self.next() == "n2: container-0-request-0=p/d0")
     }
 
+    @Test func aNegativeShareMakesNoRoom() throws {
+        try self.publish([0], each: "allowMultipleAllocations: true, capacity: {m: {value: '8'}}")
+        try self.ask("a", ["capacity: {requests: {m: '-8'}}", "", ""])
+        #expect(self.next() == Self.shortage)
+    }
+
+    @Test func extendedResourcesAreMappedToALimitedNumberOfContainers() throws {
+        try self.publish([0])
+        let many = (0..<256).map { "{name: i\($0), resources: {requests: {d.io/gpu: '1'}}}" }.joined(separator: ", ")
+        try self.addPod("a", spec: "{initContainers: [\(many)], containers: [{name: c}]}")
+        #expect(self.next().hasPrefix("2 cannot allocate extended resources for more than 256 containers"))
+    }
+
     @Test func aPodWaitsForItsClaim() throws {
         try self.addPod("a", claim: "resourceClaimTemplateName: t")
         #expect(self.next() == "nothing")

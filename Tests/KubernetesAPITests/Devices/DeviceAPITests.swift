@@ -35,6 +35,32 @@ struct DeviceAPITests {
         }
     }
 
+    private static func errors(_ kind: String, spec: String) throws -> [FieldError] {
+        let name = GroupVersionKind(group: "resource.k8s.io", version: "v1", kind: kind)
+        let resource = try #require(ResourceRegistry.known(name))
+        return Validation.create(try Message(resource.schema, json: Array(#"{"spec":\#(spec)}"#.utf8)), resource)
+    }
+
+    @Test(arguments: [63, 64])
+    func onlyARequestWithAShortNameHasItsSubrequestsListed(length: Int) throws {
+        let name = String(repeating: "r", count: length)
+        let spec = """
+            {"devices":{"requests":[{"name":"\(name)","firstAvailable":[{"name":"s"}]}],
+             "config":[{"requests":["\(name)/s"]}]}}
+            """
+        let errors = try Self.errors("ResourceClaim", spec: spec)
+        #expect(errors.contains { $0.detail.hasPrefix("must be the name of a request") } == (length == 64))
+    }
+
+    @Test func tooManyValidValuesMakeOneError() throws {
+        let spec = """
+            {"devices":[{"allowMultipleAllocations":true,"capacity":{"m":{"value":"11",
+             "requestPolicy":{"default":"1","validValues":["11","10","9","8","7","6","5","4","3","2","1"]}}}}]}
+            """
+        let errors = try Self.errors("ResourceSlice", spec: spec)
+        #expect(errors.count { $0.field.description.contains("validValues") } == 1)
+    }
+
     @Test func betaVersionsAreServedOnRequest() throws {
         func versions(gates: String = "", _ config: String) throws -> [String] {
             var features = try FeatureGates(parsing: gates)

@@ -92,4 +92,14 @@ struct PodResizeTests {
         #expect(PodResources.requests(of: pod.spec).mapValues(\.description) == ["cpu": "3", "memory": "1Gi"])
         #expect(PodResources.requests(of: pod).mapValues(\.description) == ["cpu": "4", "memory": "1Gi"])
     }
+
+    @Test func anInitContainerRunsBesideOnlyTheSidecarsBeforeIt() throws {
+        let json = """
+            {"initContainers":[{"restartPolicy":"Always","resources":{"requests":{"cpu":"1","memory":"1"}}},
+             {"resources":{"requests":{"cpu":"5"}}},{"restartPolicy":"Always","resources":{"requests":{"cpu":"2"}}}],
+             "containers":[{"resources":{"requests":{"cpu":"1","memory":"2"}}}]}
+            """
+        let spec = try CoreV1.PodSpec(json: Array(json.utf8))
+        #expect(PodResources.requests(of: spec).mapValues(\.description) == ["cpu": "6", "memory": "3"])
+    }
 }

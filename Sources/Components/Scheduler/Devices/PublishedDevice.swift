@@ -70,7 +70,8 @@ final class PublishedDevice {
         guard self.isShareable || !wanted.isEmpty else { return [:] }
         var share: [String: Quantity] = [:]
         for (name, capacity) in self.spec.capacity {
-            guard let amount = capacity.granted(for: wanted[name]),
+            // The API accepts a negative amount, which would add to what is left for other requests.
+            guard let amount = capacity.granted(for: wanted[name]), amount >= .zero,
                 amount + (consumed[name] ?? .zero) <= capacity.value.amount
             else { return nil }
             share[name] = amount

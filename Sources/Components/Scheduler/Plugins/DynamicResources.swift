@@ -17,6 +17,8 @@ final class DynamicResourcesFilter: Filter {
     private static let nodeStepsMin = 2000
     /// The most elements of `firstAvailable`, which is also the score for getting the first.
     private static let optionsMax = 8
+    /// The most containers of a pod with a claim for extended resources, whose mappings can grow with their square.
+    private static let containersMax = 256
 
     private let pod: ScheduledPod
     private let cluster: ClusterState
@@ -120,6 +122,10 @@ final class DynamicResourcesFilter: Filter {
         var solution = Solution(allocator: self.allocator)
         var classes: [String: String] = [:]
         for resource in self.extendedResources { classes[resource] = state.classes.name(backing: resource, on: node) }
+        let spec = self.pod.pod.spec
+        guard classes.isEmpty || spec.initContainers.count + spec.containers.count <= Self.containersMax else {
+            throw .infeasible("cannot allocate extended resources for more than \(Self.containersMax) containers")
+        }
         // A resource that only the pod's overhead names makes no request.
         if !classes.isEmpty, case let extended = ExtendedResourceClaim(for: self.pod.pod, classes: classes),
             !extended.mappings.isEmpty

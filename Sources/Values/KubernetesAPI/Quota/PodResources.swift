@@ -110,13 +110,16 @@ package enum PodResources {
     ) -> [String: Quantity] {
         var sidecars: [String: Quantity] = [:]
         var starting: [String: Quantity] = [:]
+        // The sums change in place: a copy for each container would take quadratic time.
         for container in spec.initContainers {
-            let own = part(container.resources).mapValues(\.amount)
-            let together = Self.add(sidecars, own)
-            starting.merge(together) { max($0, $1) }
-            if container.restartPolicy == .always { sidecars = together }
+            for (name, own) in part(container.resources) {
+                let together = sidecars[name].map { $0 + own.amount } ?? own.amount
+                starting[name] = max(starting[name] ?? together, together)
+                if container.restartPolicy == .always { sidecars[name] = together }
+            }
         }
-        let running = spec.containers.reduce(sidecars) { Self.add($0, part($1.resources).mapValues(\.amount)) }
+        var running = sidecars
+        for container in spec.containers { running.merge(part(container.resources).mapValues(\.amount)) { $0 + $1 } }
         return running.merging(starting) { max($0, $1) }
     }
 

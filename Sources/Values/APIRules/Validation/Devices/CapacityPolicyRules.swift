@@ -28,6 +28,8 @@ enum CapacityPolicyRules {
     private static func errors(_ values: [Quantity], standard: Quantity, total: Quantity, _ path: FieldPath)
         -> [FieldError]
     {
+        // Each error has a copy of the path, in which the capacity's name may be of any length.
+        guard values.count <= Self.valuesMax else { return Check.count(values, max: Self.valuesMax, path) }
         var errors: [FieldError] = values.indices.dropFirst().filter { values[$0 - 1] > values[$0] }.map {
             .invalid(path.index($0), values[$0].description, "values must be sorted in ascending order")
         }

@@ -124,6 +124,8 @@ extension ResourceClaimRules {
         init(_ claim: ResourceV1.DeviceClaim) {
             for request in claim.requests {
                 _ = self.names.insert(request.name)
+                // A longer name is invalid, and must not be copied for each subrequest.
+                guard request.name.utf8.count <= NameRules.labelMax else { continue }
                 for inner in request.firstAvailable { _ = self.names.insert("\(request.name)/\(inner.name)") }
             }
         }
