@@ -223,6 +223,13 @@ final class DynamicResourcesTests {
         #expect(self.next().contains("1 invalid resource pools were encountered"))
     }
 
+    @Test func selectorsPayWithTheStepsOfTheSearch() throws {
+        try self.publish(Array(repeating: 0, count: 64))
+        let text = String(repeating: "a", count: 4000)
+        try self.ask("a", [#"selectors: [{cel: {expression: "('\#(text)' + device.driver).contains('b\#(text)')"}}]"#])
+        #expect(self.next() == Self.error + "node n2: timed out trying to allocate devices")
+    }
+
     @Test func aHopelessSearchEnds() throws {
         try self.publish(Array(repeating: 0, count: 31) + Array(repeating: 1, count: 31))
         try self.ask("a", ["count: 32"], more: "constraints: [{matchAttribute: d.io/numa}]")

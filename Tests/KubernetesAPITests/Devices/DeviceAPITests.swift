@@ -116,6 +116,8 @@ struct DeviceAPITests {
             """
         let device = try ResourceV1.Device(json: Array(json.utf8))
         let program = try DeviceSelectorProgram(expression)
-        #expect((try? program.matches(device, driver: "d.io")) == expected)
+        var cost: UInt64 = 0
+        let verdict = try? program.matches(device, driver: "d.io", cost: &cost)
+        #expect(verdict == expected)
     }
 }

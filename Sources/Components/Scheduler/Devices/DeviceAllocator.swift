@@ -39,7 +39,7 @@ struct DeviceAllocator {
         var totals = [Int](repeating: 0, count: self.claims.count)
         for request in self.requests {
             let options = try request.options.map { option throws(AllocationFailure) in
-                try Self.demand(for: option, ofClaim: request.claim, from: offers, in: state)
+                try Self.demand(for: option, ofClaim: request.claim, from: offers, in: state, steps: &steps)
             }
             totals[request.claim] += options.map(\.count).min() ?? 0
             demands.append(options)
@@ -60,7 +60,8 @@ struct DeviceAllocator {
         for option: DeviceRequest.Option,
         ofClaim claim: Int,
         from offers: [DeviceInventory.Offer],
-        in state: DeviceState
+        in state: DeviceState,
+        steps: inout Int
     ) throws(AllocationFailure) -> DeviceSearch.Demand {
         let takesAll = option.count == nil
         for (pool, _) in offers where takesAll {
@@ -72,7 +73,7 @@ struct DeviceAllocator {
         do throws(AllocationFailure) {
             for device in offers.filter({ $0.pool.fault == nil }).flatMap(\.devices) {
                 let isFree = option.isAdmin || state.usage.admits(device)
-                guard isFree || takesAll, try option.selects(device),
+                guard isFree || takesAll, try option.selects(device, steps: &steps),
                     let share = device.share(for: option.capacity, besides: state.usage.consumed[device.id] ?? [:])
                 else { continue }
                 selected += 1

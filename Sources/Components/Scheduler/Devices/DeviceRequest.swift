@@ -27,8 +27,8 @@ struct DeviceRequest {
         var capacity: [String: Quantity]
         var constraints: [Constraint]
 
-        func selects(_ device: PublishedDevice) throws(AllocationFailure) -> Bool {
-            for selection in self.selections where try !selection.selects(device) { return false }
+        func selects(_ device: PublishedDevice, steps: inout Int) throws(AllocationFailure) -> Bool {
+            for selection in self.selections where try !selection.selects(device, steps: &steps) { return false }
             return true
         }
     }

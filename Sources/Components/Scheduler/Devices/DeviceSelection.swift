@@ -16,9 +16,10 @@ struct DeviceSelection {
         }
     }
 
-    func selects(_ device: PublishedDevice) throws(AllocationFailure) -> Bool {
+    func selects(_ device: PublishedDevice, steps: inout Int) throws(AllocationFailure) -> Bool {
         for (place, selector) in self.selectors.enumerated() {
-            switch selector.program.flatMap({ device.meets($0, expression: selector.expression) }) {
+            guard steps > 0 else { throw .timeout }
+            switch selector.program.flatMap({ device.meets($0, expression: selector.expression, steps: &steps) }) {
             case .success(true): continue
             case .success(false): return false
             case .failure(let fault):

@@ -48,12 +48,17 @@ final class PublishedDevice {
         self.isShareable = device.allowMultipleAllocations == true
     }
 
-    func meets(_ program: DeviceSelectorProgram, expression: String) -> Result<Bool, DeviceSelectorProgram.Fault> {
+    /// - Parameter steps: pays for a verdict that is not cached, with one step for ten units of CEL's cost.
+    func meets(_ program: DeviceSelectorProgram, expression: String, steps: inout Int) -> Result<
+        Bool, DeviceSelectorProgram.Fault
+    > {
         if let known = self.verdicts[expression] { return known }
         if self.verdicts.count >= Self.verdictsMax { self.verdicts = [:] }
+        var cost: UInt64 = 0
         let verdict = Result { () throws(DeviceSelectorProgram.Fault) in
-            try program.matches(self.spec, driver: self.id.pool.driver)
+            try program.matches(self.spec, driver: self.id.pool.driver, cost: &cost)
         }
+        steps -= 1 + Int(clamping: cost / 10)
         self.verdicts[expression] = verdict
         return verdict
     }

@@ -56,7 +56,8 @@ package struct DeviceSelectorProgram: Sendable {
     }
 
     /// Evaluates the selector for a device, within the cost limit of one call.
-    package func matches(_ device: ResourceV1.Device, driver: String) throws(Fault) -> Bool {
+    /// - Parameter cost: receives the CEL cost of the evaluation, even if it fails.
+    package func matches(_ device: ResourceV1.Device, driver: String, cost: inout UInt64) throws(Fault) -> Bool {
         let capacity = device.capacity.mapValues { CELValue.object(CELQuantity(quantity: $0.value.amount)) }
         let input = CELMap([
             ("driver", .string(driver)),
@@ -64,7 +65,9 @@ package struct DeviceSelectorProgram: Sendable {
             ("attributes", Self.byDomain(device.attributes.compactMapValues(Self.value), driver: driver)),
             ("capacity", Self.byDomain(capacity, driver: driver)),
         ])
-        switch self.program.evaluate(["device": .map(input)]).result {
+        let outcome = self.program.evaluate(["device": .map(input)])
+        cost = outcome.cost
+        switch outcome.result {
         case .success(.bool(let isMatch)): return isMatch
         case .success(let other):
             throw Fault(text: "CEL result of type \(other.typeName) could not be converted to bool")
