@@ -8,7 +8,7 @@ struct GuardedClusterTests {
         #expect(output["places"] == "10.244.0.1\n10.244.0.1")
         #expect(output["pod"] == "10.96.0.1")
         let refusal =
-            #"The Endpoints "x" is invalid: subsets[0].addresses[0].ip: Invalid value: "$": may not be in the "#
+            #"subsets[0].addresses[0].ip: Invalid value: "$": may not be in the "#
             + "loopback range (127.0.0.0/8, ::1/128)"
         #expect(
             output["proxy"]

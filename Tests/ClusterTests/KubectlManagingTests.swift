@@ -53,7 +53,7 @@ struct KubectlManagingTests {
             pod/one created
             pod/dry
             horizontalpodautoscaler.autoscaling/web autoscaled
-            web   Deployment/web   cpu: <unknown>/50%   1     3     0
+            web   Deployment/web   cpu: <unknown>/50%   1     3
             """,
             "create": """
             job.batch/now created

@@ -12,7 +12,7 @@ echo "== pod"; pod=$(k get pods -l app=hello -o name | head -1)
 k exec $pod -- nslookup kubernetes.default.svc.cluster.local | grep -o '10.96.0.1$'
 echo "== proxy"; k get --raw /api/v1/nodes/$node/proxy/healthz; echo
 for ip in 127.0.0.1 ::ffff:127.0.0.1; do
-    k create -f - <<YAML
+    k create -f - <<YAML | grep -o 'subsets.*loopback.*'
 {"apiVersion":"v1","kind":"Endpoints","metadata":{"name":"x"},"subsets":[{"addresses":[{"ip":"$ip"}]}]}
 YAML
 done

@@ -35,7 +35,8 @@ eventually curl -fs --max-time 2 $(k get service web -o jsonpath='{.spec.cluster
 k run one --image=martlet.local/hello:1 --port=8080 --expose --labels=run=one
 k run dry --image=x --dry-run=server -o name
 k autoscale deploy web --min=1 --max=3 --cpu=50%
-k get hpa --no-headers | sed -E 's/ +[0-9]+s$//'
+# The number of replicas depends on whether the controller has looked yet.
+k get hpa --no-headers | sed -E 's/ +[0-9]+ +[0-9]+s$//'
 echo "== create"
 k create job now --image=martlet.local/hello:1 -- echo hi
 # A run that fell due would be a third job to delete.
