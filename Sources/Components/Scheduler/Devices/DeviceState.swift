@@ -65,7 +65,11 @@ struct DeviceState {
         guard let selection = self.classes.name(backing: resource, on: node).flatMap(self.classes.selection) else {
             return nil
         }
-        let devices = self.inventory.offers(on: node).flatMap(\.devices).filter { (try? selection.selects($0)) == true }
+        // Only administrators write the selectors of a class, so these need no limit.
+        var steps = Int.max
+        let devices = self.inventory.offers(on: node).flatMap(\.devices).filter {
+            (try? selection.selects($0, steps: &steps)) == true
+        }
         return (Int64(devices.count { self.usage.contains($0.id) }), Int64(devices.count))
     }
 
