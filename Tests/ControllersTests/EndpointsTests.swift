@@ -59,7 +59,9 @@ struct EndpointsTests {
         #expect(endpoints.subsets.count == 1)
         #expect(endpoints.subsets[0].addresses.map(\.targetRef?.name) == ["a", "b"])
         #expect(endpoints.subsets[0].ports.map(\.port) == [8080])
-        #expect(endpoints.metadata.labels == ["team": "a", "endpoints.kubernetes.io/managed-by": "endpoint-controller"])
+        #expect(
+            endpoints.metadata.labels == ["team": "a", "endpoints.kubernetes.io/managed-by": "endpoint-controller"]
+        )
         let slices = simulation.world.list(DiscoveryV1.EndpointSlice.self)
         #expect(slices.count == 1)
         #expect(slices[0].metadata.labels["kubernetes.io/service-name"] == "web")
