@@ -50,11 +50,8 @@ struct DeleteCommand: SessionCommand {
         for (object, isListed) in objects {
             do {
                 if let uid = try await writer.delete(object, options: options) { leaving.append((object, uid)) }
-                let origin = object.resource.isNamespaced ? " from \(object.namespace ?? "") namespace" : ""
-                let action = (self.force ? "force deleted" : "deleted") + origin + self.dryRun.remark
-                session.terminal.write(lines: [
-                    self.output == nil ? "\(object.resource.objectPrefix) \"\(object.name)\" \(action)" : object.title
-                ])
+                let report = object.deletionReport(isForced: self.force) + self.dryRun.remark
+                session.terminal.write(lines: [self.output == nil ? report : object.title])
             } catch let error as StatusError where error.isNotFound && (self.ignoreNotFound || isListed) {
                 continue
             } catch let error as StatusError where !object.source.isEmpty {
@@ -107,6 +104,14 @@ struct DeleteCommand: SessionCommand {
         guard self.force || self.now || self.gracePeriod >= 0 else { return ["propagationPolicy": policy] }
         // Only --force allows a grace period of zero.
         return ["propagationPolicy": policy, "gracePeriodSeconds": .integer(self.force ? 0 : max(self.gracePeriod, 1))]
+    }
+}
+
+extension Manifest {
+    /// Returns `pod "web" deleted from default namespace`.
+    func deletionReport(isForced: Bool = false) -> String {
+        let origin = self.resource.isNamespaced ? " from \(self.namespace ?? "") namespace" : ""
+        return "\(self.resource.objectPrefix) \"\(self.name)\" \(isForced ? "force " : "")deleted\(origin)"
     }
 }
 

@@ -32,7 +32,7 @@ struct ReplaceCommand: ChangingCommand {
             try failures.throwAll()
             for manifest in manifests where try await manifest.live(in: session) != nil {
                 try await writer.deleteAndWait(manifest)
-                session.terminal.write("\(manifest.resource.objectPrefix) \"\(manifest.name)\" deleted\n")
+                session.terminal.write(lines: [manifest.deletionReport()])
             }
         }
         for var manifest in manifests {

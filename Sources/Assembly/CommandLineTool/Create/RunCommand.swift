@@ -48,7 +48,7 @@ struct RunCommand: ChangingCommand {
             if self.attaches { try await self.accompany(made[0], timeout: timeout, session) }
         }
         for object in made where self.rm {
-            if !self.quiet { session.terminal.write("\(object.resource.objectPrefix) \"\(object.name)\" deleted\n") }
+            if !self.quiet { session.terminal.write(lines: [object.deletionReport()]) }
             await failures.collect { try await writer.deleteAndWait(object) }
         }
         if let failure = failures.first { throw failure }

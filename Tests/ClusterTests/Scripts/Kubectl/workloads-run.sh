@@ -52,8 +52,10 @@ diff <(k rollout history deploy/hello --revision=2) <($MCTL rollout history depl
 echo "== describe"
 from='(deployment-controller|kubelet|default-scheduler)'
 ages() { sed -E "s/ [0-9ms]+( \(x[0-9]+ over [0-9ms]+\))? +$from/ AGE \2/; s/ [0-9ms]+$/ AGE/"; }
+# kubectl 1.34 still has the one line, and does not name the container of an event yet.
+common() { ages | sed -E '/Kube-Proxy Version/d; s/spec.containers\{c\}: //'; }
 # Events, leases and pods that end may change between the two looks.
-alike() { diff <(k describe $1 | ages) <($MCTL describe $1 | ages); }
+alike() { diff <(k describe $1 | common) <($MCTL describe $1 | common); }
 for object in "deploy hello" "service hello" "pod reader" "$(k get nodes -o name)"; do
     eventually alike "$object" && echo same
 done

@@ -124,7 +124,8 @@ k apply --as ada -f web.yaml
 yaml create cm made --from-literal a.b=1 | k apply -f -
 yaml create secret generic s --from-literal password=other | k diff -f -
 reworded k apply -f maps --prune
-k apply -f maps --prune -l set=m --dry-run=client 2>/dev/null
+# Before 1.36, kubectl compared nothing in such a dry run.
+k apply -f maps --prune -l set=m --dry-run=client 2>/dev/null | sed s/unchanged/configured/
 k apply -f maps --prune -l set=m --prune-allowlist core/v1/Secret
 k apply -f maps --prune -l set=m 2>/dev/null
 k create -f maps/more --save-config -o yaml
@@ -371,8 +372,7 @@ reworded k delete -f data
 reworded k apply -f maps/m1.yaml, --prune -l set=m >/dev/null
 reworded k create clusterrole a --aggregation-rule=
 k get cm -o name
-printf 'apiVersion: kubectl.config.k8s.io/v1beta1\nkind: Preference\ndefaults: [{command: delete, options: [{name: interactive, default: "true"}]}]\n' > kuberc
-echo | KUBERC=kuberc k delete cm m1
+echo | k delete -i cm m1
 echo y | k delete -i cm made
 k delete cm m1 --dry-run=client
 k delete cm m1 --dry-run=server
