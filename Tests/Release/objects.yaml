@@ -87,8 +87,8 @@ items:
   spec: {podSelector: {matchLabels: {app: legacy}}, ingress: [{from: [{ipBlock: {cidr: 192.0.2.5/24}}]}]}
 - {apiVersion: rbac.authorization.k8s.io/v1, kind: Role, metadata: *web, rules: &rules [{apiGroups: [""], resources: [pods], verbs: [get]}]}
 - {apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRole, metadata: {name: shop}, rules: *rules}
-- {apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: *web, roleRef: {kind: Role, name: web}, subjects: &ada [{kind: User, name: ada}]}
-- {apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRoleBinding, metadata: {name: shop}, roleRef: {kind: ClusterRole, name: shop}, subjects: *ada}
+- {apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: *web, roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: web}, subjects: &ada [{kind: User, name: ada}]}
+- {apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRoleBinding, metadata: {name: shop}, roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: shop}, subjects: *ada}
 - {apiVersion: coordination.k8s.io/v1, kind: Lease, metadata: *web, spec: {holderIdentity: ada}}
 - {apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: shop}, provisioner: csi.example.com}
 - {apiVersion: storage.k8s.io/v1, kind: CSIDriver, metadata: {name: csi.example.com}, spec: {attachRequired: false}}
