@@ -1,6 +1,10 @@
 # shellcheck shell=bash
 m() { timeout 60 $MCTL "$@" 2>&1; }
-normal() { sed -E -i 's/kubectl/mctl/g; s/[0-9a-f]{64}/ID/g; /websocket: close sent/d' "$@"; }
+# kubectl 1.34 does not list a pod's containers yet when one is not found.
+normal() {
+    sed -E -i 's/kubectl/mctl/g; s/[0-9a-f]{64}/ID/g; /websocket: close sent/d
+        s/is not valid for (pod [a-z]+) out of: .+/not found in \1/' "$@"
+}
 try() {
     timeout 120 kubectl "$@" </dev/null >$D/out1 2>$D/err1; s1=$?
     timeout 120 $MCTL "$@" </dev/null >$D/out2 2>$D/err2; s2=$?

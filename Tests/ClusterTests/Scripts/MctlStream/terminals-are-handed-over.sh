@@ -42,12 +42,14 @@ if what == "exec":
     while "exit code 3" not in seen: seen += read()
     print(re.search("command terminated.*", seen)[0])
 else:
+    while "passed through the command prompt.\n" not in seen: seen += read()
+    seen = seen.partition("\n")[2]
     until("If you don't see a command prompt, try pressing enter.")
     os.write(master, b"typed\r")
     while "got typed" not in seen: seen += read()
     print("got typed")
     os.write(master, b"\rend\r")
-    while "is running" not in seen: seen += read()
+    while not re.search("Session ended.*\n", seen): seen += read()
     print(re.search("Session ended.*", seen)[0])
 print("status", child.wait())
 print("as before" if termios.tcgetattr(slave) == before else "changed")
@@ -62,5 +64,7 @@ for program in kubectl $MCTL; do
     timeout 60 python3 $D/terminal.py exec $program
     echo "== attach ${program##*/}"
     until_true runs; restarts=$((restarts + 1))
-    timeout 60 python3 $D/terminal.py attach $program | sed s/kubectl/mctl/
+    # kubectl 1.34 ends with other words than 1.36.
+    timeout 60 python3 $D/terminal.py attach $program |
+        sed -E 's/kubectl(.*) (-i -t.*) when the pod is running/kubectl\1 -n default \2/; s/kubectl/mctl/'
 done
