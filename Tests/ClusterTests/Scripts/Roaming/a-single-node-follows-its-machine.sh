@@ -7,7 +7,8 @@ pods() { field pods '.items[*].status.containerStatuses[0].containerID'; }; befo
 fetch() { timeout 20 kubectl exec deploy/hello -- wget -qO- http://hello; }
 addresses() {
     {
-        node_ips; field endpoints/kubernetes '..ip'; field 'endpointslice/kube-dns -n kube-system' '..addresses[*]'
+        node_ips; field endpoints/kubernetes '..ip' | grep -v ^Warning
+        field 'endpointslice/kube-dns -n kube-system' '..addresses[*]'
         field service/balanced .status..ip; field ingress/hello .status..ip; field pods '.items[*].status.hostIP'
     } | xargs -n 1 | uniq -c | xargs
 }
