@@ -14,7 +14,8 @@ k get pod pod -o jsonpath='{.status.phase} {.status.containerStatuses[0].restart
 k get pod pod -o jsonpath='{.status.ephemeralContainerStatuses[*].name}'; echo
 echo "== describe"
 ages() { sed -E "s/ [0-9ms]+( \(x[0-9]+ over [0-9ms]+\))? +(kubelet|default-scheduler)/ AGE \2/"; }
-alike() { diff <(k describe pod pod | ages) <($MCTL describe pod pod | ages); }
+# Unlike kubectl 1.36 and mctl, kubectl 1.34 does not name the container of an event.
+alike() { diff <(k describe pod pod | ages) <($MCTL describe pod pod | ages | sed -E 's/spec\.\w+\{\w+\}: //'); }
 eventually alike && echo same
 echo "== attach"
 # The end of the input would end the session.
