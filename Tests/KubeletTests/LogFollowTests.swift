@@ -64,4 +64,21 @@ struct LogFollowTests {
         let long = try LogOptions(query: ["sinceSeconds": "\(Int.max)"], now: Instant(nanosecondsSinceEpoch: 0))
         #expect(long.since == Instant(nanosecondsSinceEpoch: .min))
     }
+
+    @Test func aTailDoesNotGrowWhileItIsRead() async throws {
+        let root = "/tmp/martlet-tail-\(UInt64.random(in: 0...UInt64.max))"
+        try Files.makeDirectories(root)
+        defer { try? Files.removeTree(root) }
+        let log = root + "/0.log"
+        for text in ["one", "two", "three"] { try Self.append(text, to: log) }
+        var options = LogOptions()
+        options.tailLines = 2
+        let reader = LogReader(options: options, clock: Watch().clock) { true }
+        var seen = ""
+        try await reader.read(log) { bytes in
+            if seen.isEmpty { try Self.append("four", to: log) }
+            seen += String(decoding: bytes, as: UTF8.self)
+        }
+        #expect(seen == "two\nthree\n")
+    }
 }

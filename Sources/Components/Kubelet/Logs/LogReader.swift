@@ -17,13 +17,19 @@ struct LogReader {
         if let lines = self.options.tailLines {
             let first = file
             try await FileThreads.run { first.seekToTail(lines: lines) }
-            if lines == 0, !self.options.follow { return }
         }
-        while !Task.isCancelled, !filter.isFull {
+        // Without `follow`, lines that are written during the request must not lengthen the tail.
+        var linesLeft = self.options.follow ? nil : self.options.tailLines
+        while !Task.isCancelled, !filter.isFull, linesLeft != 0 {
             // This is checked before the read, so that the container's last output is not missed.
             let mayGrow = self.options.follow && self.isRunning()
             let current = file
-            let bytes = try await FileThreads.run { try current.read() }
+            var bytes = try await FileThreads.run { try current.read() }
+            if let left = linesLeft {
+                let ends = bytes.indices.filter { bytes[$0] == UInt8(ascii: "\n") }.prefix(left)
+                if ends.count == left, let last = ends.last { bytes.removeSubrange((last + 1)...) }
+                linesLeft = left - ends.count
+            }
             if !bytes.isEmpty {
                 let output = filter.feed(bytes)
                 if !output.isEmpty { try await write(output) }
