@@ -50,10 +50,8 @@ enum ControllerRights {
         case .createCustom(let resource, _): Self.request("create", resource, ObjectKey(name: ""))
         case .patchCustomStatus(let resource, let key, _): Self.request("patch", resource, key, "status")
         case .delete(let resource, let key, _): Self.request("delete", resource, key)
-        case .deleteAll(let resource, let namespace):
+        case .deleteAll(let resource, let namespace), .purge(let resource, let namespace):
             Self.request("deletecollection", resource, ObjectKey(namespace: namespace, name: ""))
-        case .requireNone(let resource, let namespace):
-            Self.request("list", resource, ObjectKey(namespace: namespace, name: ""))
         case .requireGone(let resource, let key, _): Self.request("get", resource, key)
         case .requireVersion: nil
         }

@@ -90,5 +90,7 @@ struct NamespaceTests {
         simulation.remove(CoreV1.Pod.resource, pod)
         simulation.settle()
         #expect(simulation.world.get(CoreV1.Namespace.self, self.key) == nil)
+        #expect(simulation.actions.contains("deleteAll replicasets"))
+        #expect(!simulation.actions.contains("deleteAll secrets"), "there were none")
     }
 }

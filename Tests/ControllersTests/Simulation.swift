@@ -213,7 +213,9 @@ struct Simulation {
                 self.delete(resource, key)
             }
             return ""
-        case .requireNone(let resource, let namespace):
+        case .purge(let resource, let namespace):
+            if self.world[resource].keys(by: ObjectIndex.namespace.name, namespace).isEmpty { return "" }
+            _ = self.carryOut(.deleteAll(resource, namespace: namespace))
             return self.world[resource].keys(by: ObjectIndex.namespace.name, namespace).isEmpty ? "" : nil
         case .requireGone(let resource, let key, let uid):
             let metadata: MetaV1.ObjectMeta? = self.world[resource][key].map { $0[1] }

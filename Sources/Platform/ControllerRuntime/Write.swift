@@ -27,8 +27,8 @@ package struct Write: Hashable, Sendable {
         case delete(GroupVersionResource, ObjectKey, DeleteOptions)
         /// Deletes all objects of a resource in a namespace.
         case deleteAll(GroupVersionResource, namespace: String)
-        /// Fails unless the server has no objects of a resource in a namespace.
-        case requireNone(GroupVersionResource, namespace: String)
+        /// Like `deleteAll`, but fails if an object stays. It takes a single request if the server has none.
+        case purge(GroupVersionResource, namespace: String)
         /// Fails unless the object with this UID is gone from the server. With an empty UID, the name must be unused.
         case requireGone(GroupVersionResource, ObjectKey, uid: String)
         /// Fails unless the object on the server has this resource version. With an empty one, it must not exist.

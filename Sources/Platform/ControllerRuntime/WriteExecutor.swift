@@ -78,8 +78,8 @@ struct WriteExecutor: Sendable {
         case .deleteAll(let resource, let namespace):
             try await self.client.deleteCollection(resource, namespace: namespace)
             return ""
-        case .requireNone(let resource, let namespace):
-            try await self.requireNone(resource, namespace)
+        case .purge(let resource, let namespace):
+            try await self.purge(resource, namespace)
             return ""
         case .requireGone(let resource, let key, let uid):
             try await self.requireGone(resource, key: key, uid: uid)
@@ -132,11 +132,13 @@ struct WriteExecutor: Sendable {
         }
     }
 
-    private func requireNone(_ resource: GroupVersionResource, _ namespace: String) async throws {
+    private func purge(_ resource: GroupVersionResource, _ namespace: String) async throws {
         var options = ListOptions()
         options.limit = 1
-        let list = try await self.client.list(resource, namespace: namespace, options)
-        guard list.items.isEmpty else { throw NotYet(description: "\(resource.groupResource) remain in \(namespace)") }
+        if try await self.client.list(resource, namespace: namespace, options).items.isEmpty { return }
+        try await self.client.deleteCollection(resource, namespace: namespace)
+        if try await self.client.list(resource, namespace: namespace, options).items.isEmpty { return }
+        throw NotYet(description: "\(resource.groupResource) remain in \(namespace)")
     }
 
     private func requireGone(_ resource: GroupVersionResource, key: ObjectKey, uid: String) async throws {

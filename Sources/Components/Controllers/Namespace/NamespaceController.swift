@@ -45,18 +45,19 @@ package struct NamespaceController: Controller {
         let pods = Self.objects(of: [CoreV1.Pod.resource], in: key.name, world: world)
         guard pods.isEmpty else { return self.wait(namespace, for: pods, now: now) }
         // The informers may lack the newest objects, so the server is asked before each stage ends.
-        let podRemoval = Self.removal(of: [CoreV1.Pod.resource], in: key.name)
+        let podRemoval = Write(.purge(CoreV1.Pod.resource, namespace: key.name))
         let contents = world.customResources.filter(\.isNamespaced).map(\.resource) + self.contents
         let remaining = Self.objects(of: contents, in: key.name, world: world)
         guard remaining.isEmpty else {
             var result = self.wait(namespace, for: remaining, now: now)
-            if !result.writes.isEmpty { result.writes.insert(contentsOf: podRemoval, at: 0) }
+            if !result.writes.isEmpty { result.writes.insert(podRemoval, at: 0) }
             return result
         }
         var finalized = namespace
         finalized.spec.finalizers.removeAll { $0 == .kubernetes }
         let release = Write(.updateSubresource(finalized.underlying, "finalize")).tolerating(.notFound, .conflict)
-        return Reconciliation(podRemoval + Self.removal(of: contents, in: key.name) + [release])
+        let removals = contents.map { Write(.purge($0, namespace: key.name)) }
+        return Reconciliation([podRemoval] + removals + [release])
     }
 
     /// The cached objects of those resources that have any in a namespace.
@@ -71,12 +72,6 @@ package struct NamespaceController: Controller {
             if !found.isEmpty { objects.append((resource, found.map { $0[1] })) }
         }
         return objects
-    }
-
-    /// The writes that delete all objects of the resources, and then fail if any is left.
-    private static func removal(of resources: [GroupVersionResource], in namespace: String) -> [Write] {
-        resources.map { Write(.deleteAll($0, namespace: namespace)) }
-            + resources.map { Write(.requireNone($0, namespace: namespace)) }
     }
 
     /// Reports the remaining objects in the namespace's status, deletes any that are not being deleted yet, and
