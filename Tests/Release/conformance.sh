@@ -36,7 +36,7 @@ ginkgo --procs "${JOBS:-8}" --timeout 6h --no-color --silence-skips --focus "${F
 [ -e "$logs/report.json" ] || { tail "$logs/e2e.log" >&2; exit 1; }
 
 # A test that was selected and did not run counts as skipped, and fails the run.
-jq -r '.[0] | .PreRunStats.SpecsThatWillRun as $selected
+jq -r '.[0] | .SpecReports //= [] | .PreRunStats.SpecsThatWillRun as $selected
     | (.SpecReports | map(select(.State == "passed" and .LeafNodeType == "It")) | length) as $passed
     | (.SpecReports | map(select(.State | IN("passed", "skipped", "pending") | not))) as $failed
     | ($failed[] | "failed: \(.ContainerHierarchyTexts + [.LeafNodeText] | join(" "))"),
