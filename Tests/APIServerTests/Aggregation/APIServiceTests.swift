@@ -71,6 +71,8 @@ struct APIServiceTests {
             let all = try await server.send("GET", "/apis", headers: ["accept": form])
             let group = all["items"]?.array?.first { $0["metadata"]?["name"] == "far.example.com" }
             #expect(group?["versions"]?.array?.first?["freshness"] == "Stale")
+            let removed = form.replacing("v=v2", with: "v=v2beta1") + ",application/json"
+            #expect(try await server.send("GET", "/apis", headers: ["accept": removed])["kind"] == "APIGroupList")
         }
     }
 

@@ -39,6 +39,11 @@ struct FieldApplicationTests {
             #"{"text":"x"}"#
         ),
         Case(
+            "a map or struct that is applied as empty stays",
+            [("a", #"{"map":{"x":"1"},"struct":{"a":1}}"#), ("a", #"{"map":{},"struct":{}}"#)],
+            #"{"map":{},"struct":{}}"#
+        ),
+        Case(
             "structs go whole",
             [("a", #"{"text":"x","struct":{"inner":{"c":1}}}"#), ("a", #"{"text":"x"}"#)],
             #"{"text":"x"}"#

@@ -45,13 +45,9 @@ struct DiscoveryEndpoint: Sendable {
 
     /// Returns the aggregated discovery response; nil if the client does not ask for that form.
     private func aggregated(_ request: ServerRequest, _ message: Message) throws -> ServerResponse? {
-        guard let (encoding, version) = Self.aggregatedForm(request) else { return nil }
-        let form = ";g=apidiscovery.k8s.io;v=\(version);as=APIGroupDiscoveryList"
-        var bytes = MessageBytes.encode(message, Representation(encoding: encoding))
-        if version == "v2beta1", encoding == .json {
-            let text = String(decoding: bytes, as: UTF8.self)
-            bytes = Array(text.replacing("apidiscovery.k8s.io/v2\"", with: "apidiscovery.k8s.io/v2beta1\"").utf8)
-        }
+        guard let encoding = Self.aggregatedEncoding(request) else { return nil }
+        let form = ";g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList"
+        let bytes = MessageBytes.encode(message, Representation(encoding: encoding))
         let tag = "\"\(Hexadecimal.encode(SHA512.hash(data: bytes).prefix(32)).uppercased())\""
         let isKnown = request.headers.first("if-none-match") == tag
         var response = ServerResponse(
@@ -65,17 +61,17 @@ struct DiscoveryEndpoint: Sendable {
         return response
     }
 
-    private static func aggregatedForm(_ request: ServerRequest) -> (Representation.Encoding, String)? {
+    private static func aggregatedEncoding(_ request: ServerRequest) -> Representation.Encoding? {
         for range in MediaRange.list(request.headers.all("accept")) {
             guard range.parameters["as"] == "APIGroupDiscoveryList",
                 range.parameters["g"] == "apidiscovery.k8s.io",
-                let version = range.parameters["v"], version == "v2" || version == "v2beta1"
+                range.parameters["v"] == "v2"
             else {
                 if range.parameters["as"] == nil { return nil }
                 continue
             }
-            if range.matches("application/json") { return (.json, version) }
-            if range.matches(Representation.Encoding.protobuf.rawValue), version == "v2" { return (.protobuf, version) }
+            if range.matches("application/json") { return .json }
+            if range.matches(Representation.Encoding.protobuf.rawValue) { return .protobuf }
         }
         return nil
     }

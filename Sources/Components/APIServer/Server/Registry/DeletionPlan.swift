@@ -53,13 +53,18 @@ enum DeletionPlan {
             && (meta.deletionGracePeriodSeconds ?? 0) == 0 && meta.finalizers.isEmpty
     }
 
-    private static func mark(_ meta: inout MetaV1.ObjectMeta, grace: Int64, now: Instant) {
+    /// Begins a deletion, or shortens its grace period to `grace` seconds.
+    static func mark(_ meta: inout MetaV1.ObjectMeta, grace: Int64, now: Instant) {
         if let end = meta.deletionTimestamp?.instant {
-            // A shorter grace period counts from the start of the longer one.
-            let pending = meta.deletionGracePeriodSeconds ?? 0
-            let sooner = pending > 0 ? end - .seconds(pending) + .seconds(grace) : min(end, now)
-            meta.deletionTimestamp = MetaV1.Time(sooner)
-            meta.deletionGracePeriodSeconds = pending > 0 ? grace : 0
+            guard let pending = meta.deletionGracePeriodSeconds, pending > 0 else {
+                (meta.deletionTimestamp, meta.deletionGracePeriodSeconds) = (MetaV1.Time(min(end, now)), 0)
+                return
+            }
+            // A shorter grace period counts from the start of the longer one, but does not end in the past. If it is
+            // over already, a second remains, so that it is still the kubelet that removes the pod.
+            let sooner = end - .seconds(pending) + .seconds(grace)
+            meta.deletionTimestamp = MetaV1.Time(max(sooner, now))
+            meta.deletionGracePeriodSeconds = sooner < now ? min(grace, 1) : grace
         } else {
             meta.deletionTimestamp = MetaV1.Time(now + .seconds(grace))
             meta.deletionGracePeriodSeconds = grace
