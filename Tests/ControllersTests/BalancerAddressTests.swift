@@ -68,6 +68,12 @@ struct BalancerAddressTests {
         #expect(self.cluster.events == [told])
     }
 
+    @Test(arguments: [("", true), ("true", true), ("no", true), ("false", false)])
+    func theLabelExcludesANodeUnlessItIsFalse(value: String, isExcluded: Bool) {
+        let node = CoreV1.Node { $0.metadata.labels["node.kubernetes.io/exclude-from-external-load-balancers"] = value }
+        #expect(node.isExcludedFromLoadBalancers == isExcluded)
+    }
+
     @Test mutating func aPortStaysWithItsServiceAndYieldsToNodePortsAndHostPorts() {
         self.addNode(1, ports: ["80/TCP": true, "81/TCP": true, "30000/TCP": true])
         self.add("old", port: 81)

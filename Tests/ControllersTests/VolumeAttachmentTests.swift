@@ -127,6 +127,15 @@ struct VolumeAttachmentTests {
         #expect(self.nodes(simulation) == ["n9"])
     }
 
+    @Test func attachmentsGoWhenTheirDriverTurnsOutToNeedNone() {
+        var simulation = self.simulation()
+        self.run("one", on: "n1", &simulation)
+        #expect(self.nodes(simulation) == ["n1"])
+        simulation.create(StorageV1.CSIDriver { ($0.metadata.name, $0.spec.attachRequired) = ("d", false) })
+        simulation.settle()
+        #expect(self.nodes(simulation).isEmpty)
+    }
+
     @Test func driversThatAttachNothingAreLeftAlone() {
         var simulation = self.simulation(attachRequired: false)
         self.run("one", on: "n1", &simulation)

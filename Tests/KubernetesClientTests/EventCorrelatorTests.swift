@@ -30,6 +30,14 @@ struct EventCorrelatorTests {
         #expect(other.count == 1 && other.metadata.name != first.metadata.name)
     }
 
+    @Test(arguments: ["2001:db8::1", String(repeating: "a", count: 253)])
+    func anEventHasAValidNameWhateverItsObjectIsCalled(name: String) {
+        var correlator = EventCorrelator(component: "c")
+        let object = CoreV1.ObjectReference { $0.name = name }
+        let event = correlator.observe(object, .normal, reason: "r", message: "m", now: self.start)
+        #expect(NameRules.dnsSubdomain(event.metadata.name).isEmpty)
+    }
+
     @Test func objectsOutsideOfNamespacesHaveTheirEventsInDefault() {
         var correlator = EventCorrelator(component: "c")
         let node = CoreV1.ObjectReference { $0.name = "n1" }

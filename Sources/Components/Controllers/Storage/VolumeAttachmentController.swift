@@ -25,7 +25,12 @@ package struct VolumeAttachmentController: Controller {
     package var watches: [Watch<ObjectKey>] {
         [
             .objects(CoreV1.PersistentVolume.self),
-            .reading(StorageV1.CSIDriver.self),
+            Watch(StorageV1.CSIDriver.resource) { change, world in
+                let own = world.list(StorageV1.VolumeAttachment.self).filter {
+                    $0.spec.attacher == change.metadata.name
+                }
+                return Set(own.compactMap(\.spec.source.persistentVolumeName)).sorted().map { ObjectKey(name: $0) }
+            },
             Watch(CoreV1.PersistentVolumeClaim.resource) { change, _ in
                 let claims = [change.old, change.new].compactMap { $0 }.map(CoreV1.PersistentVolumeClaim.init)
                 return Set(claims.map(\.spec.volumeName)).filter { !$0.isEmpty }.sorted().map { ObjectKey(name: $0) }
@@ -51,13 +56,12 @@ package struct VolumeAttachmentController: Controller {
         let present = world.list(StorageV1.VolumeAttachment.self, by: Self.byVolume, key.name)
             .filter { Self.isNamedByController($0.metadata) }
         guard let volume = world.get(CoreV1.PersistentVolume.self, key),
-            let source = volume.spec.persistentVolumeSource.csi
+            let source = volume.spec.persistentVolumeSource.csi,
+            world.get(StorageV1.CSIDriver.self, ObjectKey(name: source.driver))?.spec.attachRequired ?? true
         else { return Reconciliation(Self.detach(present, but: [])) }
         let pods = Self.users(of: volume, world)
         let using = Set(pods.map(\.spec.nodeName))
         var writes = Self.detach(present, but: using)
-        let driver = world.get(StorageV1.CSIDriver.self, ObjectKey(name: source.driver))
-        guard driver?.spec.attachRequired ?? true else { return Reconciliation(writes) }
         let running = Set(pods.filter { ![.succeeded, .failed].contains($0.status.phase) }.map(\.spec.nodeName))
         let attached = Set(present.map(\.spec.nodeName))
         let isShared = volume.spec.accessModes.contains { $0 == .readWriteMany || $0 == .readOnlyMany }

@@ -66,7 +66,7 @@ package struct EventCorrelator: Sendable {
         // The sequence number keeps events of one moment apart.
         let stamp = UInt64(bitPattern: now.nanosecondsSinceEpoch) &+ UInt64(self.seen % 1000)
         let entry = Entry(
-            name: "\(object.name).\(String(stamp, radix: 16))",
+            name: Self.name(about: object.name, stamp: stamp),
             resourceVersion: object.resourceVersion,
             first: now,
             last: now,
@@ -80,6 +80,14 @@ package struct EventCorrelator: Sendable {
     /// Forgets an event that the server no longer has, so that the next occurrence creates a new one.
     package mutating func forget(_ event: CoreV1.Event) {
         self.entries = self.entries.filter { $0.value.name != event.metadata.name }
+    }
+
+    /// Names an event after its object, or with a UUID if that would not be a valid name.
+    private static func name(about object: String, stamp: UInt64) -> String {
+        let name = "\(object).\(String(stamp, radix: 16))"
+        if NameRules.dnsSubdomain(name).isEmpty { return name }
+        var generator = SeededGenerator(seed: stamp)
+        return RandomText.uuid(using: &generator)
     }
 
     private func makeEvent(_ identity: Identity, _ entry: Entry, now: Instant) -> CoreV1.Event {

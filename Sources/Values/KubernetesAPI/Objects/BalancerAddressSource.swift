@@ -51,8 +51,8 @@ extension CoreV1.Node {
 
     /// True if the node must not get traffic from load balancers.
     package var isExcludedFromLoadBalancers: Bool {
-        self.metadata.deletionTimestamp != nil
-            || self.metadata.labels["node.kubernetes.io/exclude-from-external-load-balancers"] != nil
+        let label = self.metadata.labels["node.kubernetes.io/exclude-from-external-load-balancers"] ?? "false"
+        return self.metadata.deletionTimestamp != nil || GoSyntax.bool(label) != false
             || self.spec.taints.contains { $0.key == "ToBeDeletedByClusterAutoscaler" }
     }
 }
