@@ -1,3 +1,4 @@
+import Documents
 import KubernetesAPI
 import Testing
 
@@ -17,6 +18,11 @@ struct ManifestTests {
 
     private func map(_ name: String) -> String {
         "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: \(name)\n"
+    }
+
+    @Test func anAnnotationWithoutAValueIsAppliedAsEmpty() throws {
+        let json: JSONValue = ["apiVersion": "v1", "kind": "ConfigMap", "metadata": ["annotations": ["a": .null]]]
+        #expect(try Manifest(json, source: "f", .builtIn).annotated.json[at: "metadata.annotations.a"] == .string(""))
     }
 
     @Test func emptyDocumentsCountForNothing() {

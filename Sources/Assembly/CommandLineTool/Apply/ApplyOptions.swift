@@ -80,6 +80,10 @@ extension Manifest {
     var annotated: Manifest {
         var result = self
         if !self.json.has("metadata.annotations") { result.json[at: "metadata.annotations"] = [:] }
+        // The server stores a null as an empty string, which the next patch would delete.
+        for member in self.json.members("metadata.annotations") where member.value == .null {
+            result.json[at: "metadata.annotations", key: member.key] = .string("")
+        }
         result.json[at: "metadata.annotations", key: Self.lastAppliedKey] = nil
         result.json[at: "metadata.annotations", key: Self.lastAppliedKey] = .string(result.json.sorted.text + "\n")
         return result
