@@ -4,7 +4,7 @@ import Testing
 import Transport
 
 /// Every reason that a server names for a failure, from calls that fail for it.
-/// `Gone` and `ServerTimeout` are no answers of kube-apiserver 1.32's own.
+/// `Gone` and `ServerTimeout` are no answers of kube-apiserver's own.
 struct StatusTests {
     /// Objects that the calls meet.
     private static let objects = [

@@ -1,6 +1,6 @@
 import Testing
 
-/// What Kubernetes 1.32 leaves off, switched on for a whole cluster.
+/// Feature gates in a whole cluster, with user namespaces, image volumes and in-place resize.
 @Suite(.serialized)
 struct FeatureGateTests {
     @Test(.isolatedMachine) func podsUseWhatIsSwitchedOn() throws {

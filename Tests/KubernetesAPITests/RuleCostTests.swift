@@ -5,7 +5,7 @@ import Testing
 @testable import APIRules
 @testable import CEL
 
-/// What rules of custom resources are estimated to cost: the numbers are those of Kubernetes 1.32.
+/// What rules of custom resources are estimated to cost: the numbers are those of Kubernetes.
 struct RuleCostTests {
     private static let number = #"{"type":"number"}"#
     private static let record =

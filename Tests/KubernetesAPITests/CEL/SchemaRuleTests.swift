@@ -4,7 +4,7 @@ import Testing
 
 @testable import APIRules
 
-/// Which validation rules a CRD may have, and what they make of an object. The verdicts are those of Kubernetes 1.32.
+/// Which validation rules a CRD may have, and what they make of an object. The verdicts are those of Kubernetes.
 struct SchemaRuleTests {
     /// Returns the schema of a resource whose `spec` has this schema, with the rule in the place of `rules`.
     private static func resource(_ spec: String, _ rule: JSONValue) throws -> JSONValue {
