@@ -31,6 +31,7 @@ struct KubeletFlagsTests {
         featureGates: {HPAScaleToZero: true, Flying: true}
         fileCheckFrequency: 0s
         healthzPort: 0
+        imageMaximumGCAge: 1h
         imageMinimumGCAge: 0s
         kernelMemcgNotification: true
         kubeReserved: {cpu: 500m, memory: 1Gi}
@@ -68,6 +69,7 @@ struct KubeletFlagsTests {
         #expect(configuration.runtimeSocketPath == "/run/martlet/runtime.sock")
         #expect(configuration.evictionThresholds.count == 2)
         #expect(configuration.evictionPressureTransitionPeriod == .seconds(300))
+        #expect(configuration.imageAgeMax == .seconds(3600))
         #expect(configuration.healthzPort == nil)
         #expect(configuration.kubeReserved.mapValues(\.description) == ["cpu": "500m", "memory": "1Gi"])
         #expect(configuration.maxPods == 110)

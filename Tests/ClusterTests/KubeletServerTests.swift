@@ -42,7 +42,7 @@ struct KubeletServerTests {
         ]
         KubectlScript.compare(output, expected)
         let admin = (output["admin"] ?? "").split(separator: "\n")
-        let start = "True 4096 Webhook {'enabled': True, 'cacheTTL': '2m0s'} 110 {"
+        let start = "KubeletConfiguration True 4096 Webhook {'enabled': True, 'cacheTTL': '2m0s'} 110 {"
         #expect(admin.first?.hasPrefix(start) == true, "\(admin)")
         #expect(admin.first?.contains("'memory.available': '100Mi'") == true, "\(admin)")
     }

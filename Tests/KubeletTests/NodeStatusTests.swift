@@ -7,6 +7,12 @@ import Wire
 
 /// What the node says of itself.
 struct NodeStatusTests {
+    @Test(arguments: ["", "former", "present"]) func aNewBootIsAnnounced(known: String) {
+        let node = CoreV1.Node { ($0.metadata.name, $0.status.nodeInfo.bootID) = ("n", known) }
+        let events = NodeReporter.events(of: node, becoming: CoreV1.NodeStatus { $0.nodeInfo.bootID = "present" })
+        #expect(events.map(\.message) == (known == "former" ? ["Node n has been rebooted, boot id: present"] : []))
+    }
+
     @Test func handlersAreToldAndKeptWhileTheRuntimeIsSilent() {
         var builder = NodeStatusBuilder(
             configuration: Kubelet.Configuration(nodeName: "n", nodeIPs: [], runtimeSocketPath: ""),

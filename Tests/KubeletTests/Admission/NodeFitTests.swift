@@ -54,6 +54,11 @@ struct NodeFitTests {
         var elsewhere = web
         elsewhere.spec.containers[0].ports[0].protocol = "UDP"
         #expect(Self.refusal(of: web, beside: [elsewhere]) == nil)
+        var other = Self.pod()
+        other.spec.initContainers = web.spec.containers
+        #expect(Self.refusal(of: web, beside: [other]) == nil)
+        other.spec.initContainers[0].restartPolicy = .always
+        #expect(Self.refusal(of: web, beside: [other])?.first == "NodePorts")
     }
 
     @Test func theNodeMustBeTheRightOne() {

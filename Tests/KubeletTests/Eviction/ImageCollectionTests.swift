@@ -32,6 +32,21 @@ struct ImageCollectionTests {
         #expect(victims(1000, used: ["b"]) == ["c", "a"])
     }
 
+    @Test(arguments: [0, 100] as [UInt64]) func imagesThatWereUnusedForTooLongGoInAnyCase(bytes: UInt64) {
+        var collection = ImageCollection()
+        collection.observe(Self.images, used: ["a"], now: Self.start)
+        collection.observe(Self.images, used: ["b"], now: Self.start + .seconds(100))
+        let victims = collection.victims(
+            of: Self.images,
+            used: [],
+            bytesToFree: bytes,
+            ageMin: .zero,
+            ageMax: .seconds(150),
+            now: Self.start + .seconds(200)
+        )
+        #expect(victims.map(\.id) == ["c", "a"])
+    }
+
     @Test func youngImagesStayUnlessTheNodeIsShort() {
         var collection = ImageCollection()
         collection.observe(Self.images, used: [], now: Self.start)

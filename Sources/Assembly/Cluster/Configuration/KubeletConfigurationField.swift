@@ -66,6 +66,7 @@ struct KubeletConfigurationField {
             ("imageGCHighThresholdPercent", "image-gc-high-threshold", .number),
             ("imageGCLowThresholdPercent", "image-gc-low-threshold", .number),
             ("imageMinimumGCAge", "minimum-image-ttl-duration", .period),
+            ("imageMaximumGCAge", "image-maximum-gc-age", .period),
             ("imagePullCredentialsVerificationPolicy", "image-pull-credentials-verification-policy", .text),
             ("preloadedImagesVerificationAllowlist", "preloaded-images-verification-allowlist", .list),
             ("userNamespaces.idsPerPod", "user-namespaces-ids-per-pod", .number),

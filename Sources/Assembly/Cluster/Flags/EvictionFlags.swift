@@ -28,6 +28,8 @@ struct EvictionFlags: ParsableArguments {
     var imageGcLowThreshold: Int?
     @Option(help: "Age below which unused images are exempt from garbage collection.") var minimumImageTtlDuration =
         "2m0s"
+    @Option(help: "Time without use after which an image is removed even if the disk has room; 0s for never.")
+    var imageMaximumGcAge = "0s"
 
     func apply(to configuration: inout Kubelet.Configuration) throws {
         if self.evictionHard != nil || !self.evictionSoft.isEmpty {
@@ -65,6 +67,14 @@ struct EvictionFlags: ParsableArguments {
             self.minimumImageTtlDuration,
             flag: "--minimum-image-ttl-duration"
         )
+        let ageMax = try Self.duration(self.imageMaximumGcAge, flag: "--image-maximum-gc-age")
+        guard ageMax == .zero || ageMax > configuration.imageAgeMin else {
+            throw ValidationError(
+                "--image-maximum-gc-age \(self.imageMaximumGcAge) must be greater than "
+                    + "--minimum-image-ttl-duration \(self.minimumImageTtlDuration)"
+            )
+        }
+        configuration.imageAgeMax = ageMax == .zero ? nil : ageMax
     }
 
     private static func duration(_ text: String, flag: String) throws -> Duration {

@@ -17,7 +17,8 @@ package struct KubeletCertificateFlags: ParsableArguments {
     @Option(help: "Certificate directory; by default pki in --root-dir.") var certDir: String?
     @Option(help: "Serving certificate (PEM); by default a self-signed one.") var tlsCertFile: String?
     @Option(help: "Private key for --tls-cert-file.") var tlsPrivateKeyFile: String?
-    @Option(help: "CA bundle for verifying client certificates (PEM).") var clientCaFile: String?
+    /// The path of the client CA bundle, if one was given.
+    @Option(help: "CA bundle for verifying client certificates (PEM).") package var clientCaFile: String?
 
     /// Creates the flags for the argument parser to fill in.
     package init() {}

@@ -37,6 +37,7 @@ struct KubeletCommand: AsyncParsableCommand {
         let files = CertificateFiles(logger)
         var settings = try self.flags.settings()
         settings.serverCertificate = try self.flags.certificates.servingCertificate(files)
+        settings.clientCAPath = self.flags.certificates.clientCaFile
         settings.features.logThoseWithoutEffect(to: logger)
         let ready = settings
         guard let kubeconfig = self.kubeconfig else {

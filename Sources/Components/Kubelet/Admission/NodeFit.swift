@@ -20,7 +20,7 @@ struct NodeFit {
         if let requirement = NodeRequirement(pod.spec), !requirement.isMet(byNode: name, labels: labels) {
             return Self.refusal("NodeAffinity", "node(s) didn't match Pod's node affinity/selector")
         }
-        let taken = self.others.flatMap(Self.ports)
+        let taken = self.others.lazy.flatMap(Self.ports)
         if Self.ports(of: pod).contains(where: { port in taken.contains { $0.conflicts(with: port) } }) {
             return Self.refusal("NodePorts", "node(s) didn't have free ports for the requested pod ports")
         }
@@ -52,6 +52,7 @@ struct NodeFit {
             return Self.shortage("pods", requested: 1, used: Int64(self.others.count), capacity: most)
         }
         let wanted = PodResources.requests(of: pod.withoutClaimedResources.spec)
+        guard !wanted.isEmpty else { return nil }
         let taken = self.others.map { PodResources.requests(of: $0.withoutClaimedResources.spec) }
         let usual = ["cpu", "memory", "ephemeral-storage"]
         for name in usual + wanted.keys.sorted().filter({ !usual.contains($0) }) {
@@ -84,7 +85,8 @@ struct NodeFit {
     }
 
     private static func ports(of pod: CoreV1.Pod) -> [HostPort] {
-        pod.spec.containers.flatMap(\.ports).filter { $0.hostPort > 0 }.map { port in
+        let containers = pod.spec.containers + pod.spec.initContainers.filter(PodLifecycle.isSidecar)
+        return containers.flatMap(\.ports).filter { $0.hostPort > 0 }.map { port in
             HostPort(
                 address: port.hostIP.isEmpty ? "0.0.0.0" : port.hostIP,
                 protocol: port.protocol.isEmpty ? .tcp : port.protocol,

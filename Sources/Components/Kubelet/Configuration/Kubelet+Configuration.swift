@@ -60,6 +60,8 @@ extension Kubelet {
         package var requestsServerCertificate = false
         /// The CA that verifies client certificates, as PEM; if nil, no client certificate is accepted.
         package var clientCAPEM: String?
+        /// The file from which `clientCAPEM` was read, if its changes are to be followed.
+        package var clientCAPath: String?
         /// Authentication and authorization for the kubelet's server.
         package var access = AccessOptions()
         /// The handler of other nodes' requests below `/images`; nil if the node shares no images.
@@ -128,6 +130,8 @@ extension Kubelet {
         package var imageCapacityMax: Int64? = EvictionThreshold.defaultCapacityMax
         /// The minimum age of an unused image before it is garbage collected.
         package var imageAgeMin = Duration.seconds(120)
+        /// The time without use after which an image is removed, however much room the disk has; nil for never.
+        package var imageAgeMax: Duration?
         /// The images on the node for which a pod needs credentials.
         package var imageVerification = ImageVerification.pulled
         /// The repositories that `ImageVerification.unlisted` exempts; one that ends in `/*` stands for all below it.

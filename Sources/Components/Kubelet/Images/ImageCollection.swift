@@ -31,11 +31,13 @@ struct ImageCollection: Sendable {
 
     /// Returns the images to remove in order to free `bytesToFree`, least recently used first; fewer if no more can be
     /// removed. Images first seen less than `ageMin` ago are kept, because a container may be about to use them.
+    /// Those that have been unused for more than `ageMax` go in any case.
     func victims(
         of images: [Image],
         used: Set<String>,
         bytesToFree: UInt64,
         ageMin: Duration,
+        ageMax: Duration? = nil,
         now: Instant
     ) -> [Image] {
         let free = images.filter { image in
@@ -45,7 +47,12 @@ struct ImageCollection: Sendable {
         let ordered = free.sorted { left, right in self.rank(left) < self.rank(right) }
         var result: [Image] = []
         var bytes: UInt64 = 0
-        for image in ordered where bytes < bytesToFree {
+        func isExpired(_ image: Image) -> Bool {
+            guard let ageMax, let track = self.tracks[image.id] else { return false }
+            return now - (track.lastUsed ?? track.firstSeen) > ageMax
+        }
+        let expiredFirst = ordered.filter(isExpired) + ordered.filter { !isExpired($0) }
+        for image in expiredFirst where isExpired(image) || bytes < bytesToFree {
             result.append(image)
             bytes += image.sizeBytes
         }

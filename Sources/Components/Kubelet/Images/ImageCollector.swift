@@ -78,7 +78,14 @@ final class ImageCollector: Sendable {
         let now = self.context.clock.steady()
         let victims = self.collection.withLock { collection in
             collection.observe(known, used: used, now: now)
-            return collection.victims(of: known, used: used, bytesToFree: bytesToFree, ageMin: ageMin, now: now)
+            return collection.victims(
+                of: known,
+                used: used,
+                bytesToFree: bytesToFree,
+                ageMin: ageMin,
+                ageMax: self.context.configuration.imageAgeMax,
+                now: now
+            )
         }
         for image in victims {
             do throws(CRIError) {

@@ -83,10 +83,12 @@ struct NodeReporter: Sendable {
         }
         let status = builder.status(previous: node.status, now: now)
         guard isForced || Self.differs(status, from: node.status) else { return false }
-        let wasReady = Self.isReady(node.status)
+        let events = Self.events(of: node, becoming: status)
         node.status = status
         try await self.client.updateStatus(node)
-        if wasReady != Self.isReady(status) { self.announce(node, isReady: Self.isReady(status)) }
+        for (type, reason, message) in events {
+            self.recorder.record(self.context.node.reference, type, reason: reason, message: message)
+        }
         return true
     }
 
@@ -111,10 +113,20 @@ struct NodeReporter: Sendable {
         status.conditions.contains { $0.type == .ready && $0.status == .true }
     }
 
-    private func announce(_ node: CoreV1.Node, isReady: Bool) {
-        let state = isReady ? "NodeReady" : "NodeNotReady"
-        let message = "Node \(node.metadata.name) status is now: \(state)"
-        self.recorder.record(self.context.node.reference, .normal, reason: state, message: message)
+    /// Returns the events that announce a node's new status.
+    static func events(of node: CoreV1.Node, becoming status: CoreV1.NodeStatus)
+        -> [(type: EventType, reason: String, message: String)]
+    {
+        var events: [(type: EventType, reason: String, message: String)] = []
+        let (name, bootID) = (node.metadata.name, status.nodeInfo.bootID)
+        if let former = node.status.nodeInfo.bootID.nonEmpty, former != bootID {
+            events.append((.warning, "Rebooted", "Node \(name) has been rebooted, boot id: \(bootID)"))
+        }
+        if Self.isReady(node.status) != Self.isReady(status) {
+            let state = Self.isReady(status) ? "NodeReady" : "NodeNotReady"
+            events.append((.normal, state, "Node \(name) status is now: \(state)"))
+        }
+        return events
     }
 
     /// True if the statuses differ in more than their timestamps.

@@ -12,6 +12,7 @@ struct ConfigurationEndpoint {
     private var fields: JSONValue {
         let configuration = self.configuration
         var fields: JSONObject = [
+            "kind": "KubeletConfiguration", "apiVersion": "kubelet.config.k8s.io/v1beta1",
             "enableServer": .bool(configuration.port != nil),
             "address": .string(configuration.address),
             "port": .integer(Int64(configuration.port ?? 0)),
@@ -41,6 +42,7 @@ struct ConfigurationEndpoint {
             "imageGCHighThresholdPercent": .integer(Int64(configuration.imageHighThresholdPercent)),
             "imageGCLowThresholdPercent": .integer(Int64(configuration.imageLowThresholdPercent)),
             "imageMinimumGCAge": Self.text(configuration.imageAgeMin),
+            "imageMaximumGCAge": Self.text(configuration.imageAgeMax ?? .zero),
             "containerRuntimeEndpoint": .string("unix://" + configuration.runtimeSocketPath),
             "registerNode": .bool(configuration.registersNode),
             "cpuManagerPolicy": .string(configuration.givesOutCPUs ? CPUManager.policyName : "none"),

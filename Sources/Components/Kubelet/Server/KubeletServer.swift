@@ -9,6 +9,7 @@ internal import Wire
 /// The kubelet's HTTPS server for logs, pods, health and usage. `KubeletAccess` decides who may request what.
 final class KubeletServer: Sendable {
     private let server: HTTPServer
+    private let authority: ClientAuthorityFile?
 
     /// Creates a server with the given serving certificate.
     init(
@@ -20,13 +21,17 @@ final class KubeletServer: Sendable {
         client: KubernetesClient?
     ) throws {
         let configuration = context.configuration
+        let tls = TLSServerConfiguration(
+            certificate: certificate,
+            clientCAPEM: configuration.clientCAPEM,
+            clientCertificates: configuration.clientCAPEM == nil ? .none : .optional
+        )
+        self.authority = configuration.clientCAPath.map {
+            ClientAuthorityFile(path: $0, tls: tls, clock: context.clock, logger: context.logger)
+        }
         self.server = try HTTPServer(
             addresses: [.tcp(host: configuration.address, port: port)],
-            tls: TLSServerConfiguration(
-                certificate: certificate,
-                clientCAPEM: configuration.clientCAPEM,
-                clientCertificates: configuration.clientCAPEM == nil ? .none : .optional
-            ),
+            tls: tls,
             logger: context.logger,
             handler: KubeletHandler(
                 context: context,
@@ -55,5 +60,11 @@ final class KubeletServer: Sendable {
         return 0
     }
 
-    func run() async throws { try await self.server.run() }
+    func run() async throws {
+        try await withThrowingTaskGroup(of: Void.self) { group in
+            group.addTask { await self.authority?.follow { try self.server.reload(tls: $0) } }
+            defer { group.cancelAll() }
+            try await self.server.run()
+        }
+    }
 }

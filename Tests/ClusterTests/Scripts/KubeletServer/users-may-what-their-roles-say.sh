@@ -43,7 +43,7 @@ echo "== admin"
 admin() { ask --cert $D/crt --key $D/key $kubelet/$1; }
 admin configz | python3 -c 'import json,sys
 c = json.loads(sys.stdin.read().rsplit(" ", 1)[0])["kubeletconfig"]
-print(c["seccompDefault"], c["podPidsLimit"], end=" ")
+print(c["kind"], c["seccompDefault"], c["podPidsLimit"], end=" ")
 print(c["authorization"]["mode"], c["authentication"]["webhook"], c["maxPods"], c["evictionHard"])'
 admin metrics/none; admin logs/ | grep -o '<a href="pods/">'; admin logs/../../etc/passwd
 echo "== metrics"
