@@ -10,6 +10,7 @@ final class SimulatedDisk: Disk {
         var current: [UInt8] = []
         var durable: [UInt8] = []
         var dirty: Set<Int> = []
+        var writtenBlocks: Set<Int> = []
 
         mutating func persist(_ sector: Int) {
             let start = sector * SimulatedDisk.sectorSize
@@ -22,6 +23,7 @@ final class SimulatedDisk: Disk {
         var files: [String: Content] = [:]
         var durableNames: Set<String> = []
         var syncs = 0
+        var syncsOfNewBlocks = 0
         var failsSyncs = false
         var isFull = false
         var losesWhatIsDirty = false
@@ -31,6 +33,8 @@ final class SimulatedDisk: Disk {
     fileprivate let state = Mutex(State())
 
     var syncCount: Int { self.state.withLock { $0.syncs } }
+    /// The syncs that wrote a block for the first time, which a file system has to record.
+    var syncsOfNewBlocks: Int { self.state.withLock { $0.syncsOfNewBlocks } }
 
     func names() -> [String] {
         self.state.withLock { $0.files.keys.sorted() }
@@ -169,6 +173,9 @@ private final class SimulatedFile: DiskFile {
             state.syncs += 1
             guard var content = state.files[self.name] else { return false }
             content.durable += Array(repeating: 0, count: max(0, content.current.count - content.durable.count))
+            let blocks = Set(content.dirty.map { $0 * SimulatedDisk.sectorSize / 4096 })
+            if !blocks.isSubset(of: content.writtenBlocks) { state.syncsOfNewBlocks += 1 }
+            content.writtenBlocks.formUnion(blocks)
             for sector in content.dirty { content.persist(sector) }
             content.dirty = []
             state.files[self.name] = content

@@ -51,6 +51,23 @@ import Testing
         #expect(try again.view().numbers.applied.index == LogIndex(99))
     }
 
+    @Test(arguments: [2, Int.max]) func aCheckpointIsWrittenInStepsWhileThereIsTime(stepsMax: Int) throws {
+        defer { try? FileManager.default.removeItem(atPath: self.path) }
+        var random = SeededGenerator(seed: 1)
+        do {
+            let state = try self.open(self.path)
+            try self.write(state, 1..<100, &random)
+            var steps = 0
+            try state.makeCheckpoint().persist {
+                steps += 1
+                return steps < stepsMax
+            }
+            let all = (try state.size() + 65_535) / 65_536
+            #expect(steps == min(all, stepsMax))
+        }
+        #expect(try self.open(self.path, trustsMemory: false).view().numbers.applied.index == LogIndex(99))
+    }
+
     @Test func aViewDoesNotMove() throws {
         defer { try? FileManager.default.removeItem(atPath: self.path) }
         var random = SeededGenerator(seed: 2)

@@ -46,6 +46,26 @@ import Testing
         #expect(try self.open().contents.hardState.commitIndex == LogIndex(50))
     }
 
+    @Test func fewSyncsWriteNewBlocks() throws {
+        let settings = WriteAheadLog.Settings(segmentSize: 512 << 10) { 7 }
+        var random = SeededGenerator(seed: 1)
+        var written: [LogEntry] = []
+        for _ in 0..<2 {
+            let (log, _) = try WriteAheadLog.open(self.disk, settings: settings)
+            let before = self.disk.syncsOfNewBlocks
+            for number in 0..<50 {
+                let entry = self.entry(UInt64(written.count + 1), size: number == 20 ? 20_000 : 3_000)
+                try log.append(hardState: nil, entries: [entry], mustSync: true)
+                written.append(entry)
+            }
+            #expect(self.disk.syncsOfNewBlocks - before == 2)
+            self.disk.crash(&random)
+        }
+        let (_, contents) = try WriteAheadLog.open(self.disk, settings: settings)
+        #expect(contents.entries == written)
+        #expect(contents.tornBytes == 0)
+    }
+
     @Test func goesOnWhereItStoodOnceThereIsRoom() throws {
         let (log, _) = try self.open()
         let state = HardState(term: Term(2), vote: NodeID(3), commitIndex: LogIndex(4))

@@ -77,6 +77,11 @@ int martlet_lock(int descriptor) { return flock(descriptor, LOCK_EX | LOCK_NB) =
 
 void martlet_start_writeback(int descriptor) { sync_file_range(descriptor, 0, 0, SYNC_FILE_RANGE_WRITE); }
 
+int martlet_write_back(int descriptor, long offset, long count) {
+    unsigned flags = SYNC_FILE_RANGE_WAIT_BEFORE | SYNC_FILE_RANGE_WRITE | SYNC_FILE_RANGE_WAIT_AFTER;
+    return sync_file_range(descriptor, offset, count, flags) == 0 ? 0 : -errno;
+}
+
 int martlet_sync_filesystem(int descriptor) { return syncfs(descriptor) == 0 ? 0 : -errno; }
 
 int martlet_set_attribute(int descriptor, const char *name, const void *value, size_t size) {

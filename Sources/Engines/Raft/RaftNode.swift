@@ -207,10 +207,12 @@ package struct RaftNode: Sendable {
 
     /// Queues a message. A leader's messages need not wait for its disk once its term is persisted. A sole voter that
     /// has just elected itself has not written its term yet; if a crash lost it, that term could get a second leader.
+    /// Forwarded commands need not wait either, because they promise nothing.
     mutating func send(_ body: RaftMessage.Body, to peer: NodeID, term: Term? = nil) {
         precondition(peer != self.id, "\(self.role) \(peer) sends to itself")
         let message = RaftMessage(from: self.id, to: peer, term: term ?? self.term, body: body)
-        if self.role == .leader, self.persistedHardState.term == self.term {
+        let isForwarded = if case .proposal = body { true } else { false }
+        if self.role == .leader || isForwarded, self.persistedHardState.term == self.term {
             self.pending.earlyMessages.append(message)
         } else {
             self.pending.messages.append(message)

@@ -1,6 +1,6 @@
 /// A batch of work from a `RaftNode`. The caller, in this order: may send `earlyMessages` at once; installs `snapshot`,
 /// persists `hardState` and `entries` (durably if `mustSync`); sends `messages`; applies `committed`; calls
-/// `advance()`.
+/// `advance()`. Without a snapshot, committed commands may also be applied at once.
 package struct Ready: Hashable, Sendable {
     /// A read that may now be served once the state machine has applied `index`.
     package struct Read: Hashable, Sendable {
@@ -24,7 +24,7 @@ package struct Ready: Hashable, Sendable {
     package var snapshot: LogSnapshot?
     /// True if everything must be synced to disk before `messages` are sent.
     package var mustSync = false
-    /// Messages of a leader, which need not wait for its own disk.
+    /// Messages that need not wait for this member's disk: those of a leader, and forwarded commands.
     package var earlyMessages: [RaftMessage] = []
     /// The messages that may be sent only after the state and the entries are persisted.
     package var messages: [RaftMessage] = []

@@ -37,6 +37,9 @@ int martlet_sync_filesystem(int descriptor);
 /* sync_file_range(2) of a whole file, without waiting. What fails is reported by the next sync. */
 void martlet_start_writeback(int descriptor);
 
+/* sync_file_range(2) of a range, waiting for it. That makes nothing durable, and the next sync omits its failure. */
+int martlet_write_back(int descriptor, long offset, long count);
+
 /* fsetxattr(2) and lsetxattr(2). */
 int martlet_set_attribute(int descriptor, const char *name, const void *value, size_t size);
 int martlet_set_link_attribute(const char *path, const char *name, const void *value, size_t size);

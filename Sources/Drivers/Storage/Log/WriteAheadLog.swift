@@ -28,10 +28,15 @@ package final class WriteAheadLog {
         var size: Int
         /// The offset for the next frame.
         var end: Int
+        /// The offset up to which zeros were written ahead of the frames.
+        var zeroed = 0
     }
 
     /// The maximum retained size of the scratch buffer for group commits.
     private static let scratchBytesMax = 8 << 20
+    /// The bytes of zeros that are written ahead at a time.
+    private static let zeroedBytes = 128 << 10
+    private static let zeroPage = [UInt8](repeating: 0, count: 4096)
 
     private let disk: any Disk
     private let settings: Settings
@@ -180,6 +185,7 @@ package final class WriteAheadLog {
         let payload = frame.count - LogFrame.headerSize
         if self.active.end + LogFrame.size(ofPayload: payload) > self.active.size { try self.roll(payload: payload) }
         LogFrame.seal(&frame, salt: self.active.header.salt, offset: self.active.end)
+        try self.zeroAhead(ofFrame: frame.count)
         try self.active.file.write(frame, at: self.active.end)
         let start = ContinuousClock.now
         try self.active.file.sync()
@@ -190,6 +196,20 @@ package final class WriteAheadLog {
         if let hardState { self.hardState = hardState }
         if let entry = entries.last { self.last = (entry.index, entry.term) }
         return duration
+    }
+
+    /// Overwrites the zeros after the next frame with zeros. The first write to a preallocated block changes the file's
+    /// metadata, so its sync has to wait for the journal too. This makes one sync do that for many blocks.
+    private func zeroAhead(ofFrame count: Int) throws(StorageError) {
+        // Large groups would lose more by writing every block twice.
+        guard count <= Self.zeroedBytes / 8, self.active.end + count > self.active.zeroed else { return }
+        let page = Self.zeroPage.count
+        let start = (self.active.end + count + page - 1) / page * page
+        let end = start + Self.zeroedBytes
+        guard end <= self.active.size else { return }
+        // After one large write the kernel would cache these pages as a unit, and each frame would dirty all of them.
+        for offset in stride(from: start, to: end, by: page) { try self.active.file.write(Self.zeroPage, at: offset) }
+        self.active.zeroed = end
     }
 
     /// Removes the sealed segments that hold no entry after `index`.

@@ -1,3 +1,4 @@
+internal import CLinux
 internal import Glibc
 internal import MVCC
 package import Raft
@@ -14,6 +15,8 @@ package final class Checkpoint {
     static let names = ["checkpoint", "checkpoint.copy"]
     private static let magic: UInt64 = 0x4D61_7274_4368_6B31
     private static let bootBytes = 36
+    /// The bytes that go to the disk at a time, and thus the most that a sync of the log has to wait for.
+    private static let stepBytes = 64 << 10
     /// LMDB's page size, which is the machine's.
     private static let pageSize = Int(sysconf(Int32(_SC_PAGESIZE)))
 
@@ -22,6 +25,7 @@ package final class Checkpoint {
     private let view: KeyspaceView
     private let environment: LMDBEnvironment
     private let pages: [UInt8]
+    private let size: Int
     private let disk: PosixDisk
     private let order: CheckpointOrder
     private let place: UInt64
@@ -38,6 +42,7 @@ package final class Checkpoint {
         self.view = view
         self.applied = view.numbers.applied
         self.disk = disk
+        self.size = try environment.size()
         let file = try disk.open(StateFile.dataName)
         self.pages = try file.read(at: 0, count: 2 * Self.pageSize)
     }
@@ -45,8 +50,27 @@ package final class Checkpoint {
     /// Makes the checkpoint durable, blocking on the disk. After it returns, the file can be rolled back to this state
     /// for as long as this object lives; release the previous checkpoint only then. Does nothing if a newer checkpoint
     /// is already durable.
-    package func persist() throws(StorageError) {
-        try self.order.persist(self.place) { () throws(StorageError) in try self.store() }
+    ///
+    /// - Parameter hasTime: while it returns true, the file is written in small steps that leave the disk to others in
+    ///   between. The rest is written at once.
+    package func persist(inStepsWhile hasTime: () -> Bool = { false }) throws(StorageError) {
+        try self.order.persist(self.place) { () throws(StorageError) in
+            try self.writeBack(while: hasTime)
+            try self.store()
+        }
+    }
+
+    private func writeBack(while hasTime: () -> Bool) throws(StorageError) {
+        let descriptor = try self.environment.descriptor()
+        for offset in stride(from: 0, to: self.size, by: Self.stepBytes) {
+            guard hasTime() else { return }
+            switch -martlet_write_back(descriptor, offset, Self.stepBytes) {
+            case 0: break
+            // Some sandboxes do not offer the call.
+            case ENOSYS, EPERM: return
+            case let number: throw StorageError(.inputOutput, "sync \(self.environment.path)", errno: number)
+            }
+        }
     }
 
     private func store() throws(StorageError) {

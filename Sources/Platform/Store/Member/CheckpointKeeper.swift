@@ -1,5 +1,6 @@
 internal import Raft
 internal import Storage
+internal import Synchronization
 
 /// Decides when a checkpoint of the state is due, and keeps the newest one alive.
 ///
@@ -8,6 +9,8 @@ final class CheckpointKeeper {
     // SAFETY: a checkpoint under way is touched by no thread but the one that persists it until that one is done.
     private final class Handover: @unchecked Sendable {
         let checkpoint: Checkpoint
+        /// False once the next checkpoint is due: the file and the log grow for as long as this one takes.
+        let hasTime = Atomic(true)
 
         init(_ checkpoint: Checkpoint) {
             self.checkpoint = checkpoint
@@ -62,12 +65,12 @@ final class CheckpointKeeper {
 
     /// Starts a checkpoint if enough was applied since the last one.
     func takeIfDue(after limit: Int) throws(StoreError) {
-        guard self.pending == nil else { return }
         let handover: Handover
         do {
             let size = try self.state.size()
             let written = max(size - self.size, self.commits * Self.commitBytes)
             guard self.bytes >= limit || written >= self.writtenBytesMax else { return }
+            if let pending { return pending.hasTime.store(false, ordering: .relaxed) }
             self.pendingBytes = self.bytes
             self.bytes = 0
             self.commits = 0
@@ -80,7 +83,7 @@ final class CheckpointKeeper {
         let inbox = self.inbox
         try self.threads.start("store-sync") {
             do {
-                try handover.checkpoint.persist()
+                try handover.checkpoint.persist { handover.hasTime.load(ordering: .relaxed) }
                 inbox.put(.checkpointed(nil))
             } catch {
                 inbox.put(.checkpointed(StoreError(storage: error)))
@@ -109,6 +112,7 @@ final class CheckpointKeeper {
 
     /// Takes a checkpoint and waits for the disk. A pending checkpoint is older and does not replace it on disk.
     func takeNow() throws(StoreError) {
+        if let pending { pending.hasTime.store(false, ordering: .relaxed) }
         do {
             let checkpoint = try self.state.makeCheckpoint()
             try checkpoint.persist()

@@ -6,7 +6,7 @@ internal import Synchronization
 extension LogThread {
     func work() throws {
         while true {
-            let ready: Ready
+            var ready: Ready
             if let unwritten = self.unwritten {
                 guard self.context.clock.now() >= unwritten.retryAt else { return }
                 ready = unwritten.ready
@@ -16,6 +16,10 @@ extension LogThread {
                 // Update the status before entries are handed out, so that the apply thread knows their term.
                 self.context.status.update(self.node)
                 self.context.peers.send(ready.earlyMessages)
+                // Committed commands are on disk already, so their clients need not wait for the sync of later ones.
+                if ready.snapshot == nil, ready.committed.allSatisfy({ $0.kind == .command }) {
+                    try self.handOut(exchange(&ready.committed, with: []))
+                }
             }
             guard try self.write(ready) else { return }
             self.context.peers.send(ready.messages)
