@@ -29,6 +29,28 @@ struct ObjectStoreTests {
         #expect(again == nil)
     }
 
+    @Test func aLargeStoreKeepsWhatSiblingsHaveInCommonOnce() {
+        func replica(_ number: Int, node: String) -> Message {
+            var pod = CoreV1.Pod(underlying: self.pod("replica-\(number)", node: node, namespace: "web"))
+            pod.metadata.ownerReferences = [MetaV1.OwnerReference { $0.uid = "owner-\(number % 2)" }]
+            // Swift takes these two arguments for equal.
+            pod.spec.containers = [CoreV1.Container { $0.args = [number % 2 == 0 ? "K" : "\u{212A}"] }]
+            return pod.underlying
+        }
+        var store = ObjectStore(indexes: [.owner])
+        for number in 0..<2_048 { _ = store.upsert(self.pod("other-\(number)")) }
+        for node in ["", "n1"] {
+            for number in 0..<10 { _ = store.upsert(replica(number, node: node)) }
+            let stored = store.objects(by: "namespace", "web")
+            #expect(stored.map { $0.protobuf() } == (0..<10).map { replica($0, node: node).protobuf() })
+            let containers = stored.map { CoreV1.Pod(underlying: $0).spec.containers[0].underlying.setFields }
+            let addresses = containers.map { fields in
+                fields.withUnsafeBufferPointer { Int(bitPattern: $0.baseAddress) }
+            }
+            #expect(Set(addresses).count == 2)
+        }
+    }
+
     @Test func indexAddedLateFindsWhatIsThere() {
         var store = ObjectStore()
         _ = store.upsert(self.pod("a", node: "n1"))

@@ -16,7 +16,14 @@ extension ObjectFeed {
     ) {
         self.scope = scope
         self.pageSize = pageSize
-        self.page = { try await client.list(scope.resource, namespace: scope.namespace, $0).compactMap(digest) }
+        self.page = { options in
+            var list = try await client.list(scope.resource, namespace: scope.namespace, options)
+            // Siblings have similar names, and so are neighbors.
+            for place in list.items.indices.dropFirst() where list.items.count >= Message.sharedCountMin {
+                list.items[place] = list.items[place].sharingStorage(with: list.items[place - 1])
+            }
+            return list.compactMap(digest)
+        }
         self.watch = { options, receive in
             let events = try await client.watch(scope.resource, namespace: scope.namespace, options)
             guard receive(nil, nil) else { return }

@@ -8,6 +8,8 @@ package struct ObjectStore: Sendable {
     private var objects = TreeDictionary<ObjectKey, Message>()
     private var indexes: [ObjectIndex]
     private var tombstones = Tombstones()
+    /// The object that was written last.
+    private var latest: ObjectKey?
     private var places: [String: TreeDictionary<String, TreeSet<ObjectKey>>] = [:]
 
     /// An empty store. Every store is indexed by namespace.
@@ -68,9 +70,21 @@ package struct ObjectStore: Sendable {
         if let version, let known = old.flatMap(Self.version), version <= known {
             guard let listed, version < known, known <= listed else { return nil }
         }
+        // The objects of a list share their storage already.
+        let object = listed == nil ? self.compacted(object, replacing: old) : object
         self.objects[key] = object
+        self.latest = key
         self.reindex(key, from: old, to: object)
         return old == object ? nil : ObjectChange(old: old, new: object)
+    }
+
+    /// Returns an object that shares storage with those that are likely to resemble it: the one written last, and its
+    /// own former version or else an object with the same owner.
+    private func compacted(_ object: Message, replacing old: Message?) -> Message {
+        guard self.count >= Message.sharedCountMin else { return object }
+        let sibling = ObjectIndex.owner.values(object).first.flatMap { self.places[ObjectIndex.owner.name]?[$0]?.first }
+        return object.sharingStorage(with: self.latest.flatMap { self.objects[$0] })
+            .sharingStorage(with: old ?? sibling.flatMap { self.objects[$0] })
     }
 
     /// Removes an object. Returns nil if the store has none, or has a newer version.

@@ -30,6 +30,8 @@ package final class SharedInformers: Sendable {
 
     /// The least time for which the cache remembers a deletion: several times the timeout of a request.
     private static let deletionMemory = Duration.seconds(240)
+    /// The most objects that are held as the server sent them, before they are trimmed and share their storage.
+    private static let pageSize = 5_000
 
     /// The client for all lists and watches.
     package let client: KubernetesClient
@@ -130,7 +132,7 @@ package final class SharedInformers: Sendable {
     }
 
     func reflect(_ scope: InformerScope, seed: UInt64) async throws {
-        let feed = ObjectFeed(scope, client: self.client, digest: self.transform(of: scope))
+        let feed = ObjectFeed(scope, pageSize: Self.pageSize, client: self.client, digest: self.transform(of: scope))
         var lastForgotten = self.clock.steady()
         try await feed.follow(clock: self.clock, seed: seed, logger: self.logger) { report in
             switch report {
