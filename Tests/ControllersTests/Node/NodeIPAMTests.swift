@@ -32,7 +32,7 @@ struct NodeIPAMTests {
 
     @Test(arguments: [("fd00::/32", 64), ("fd00::/64", 80), ("fd00::/112", 120), ("10.0.0.0/27", 27)])
     func smallNetworksHaveSmallParts(text: String, bits: Int) throws {
-        #expect(try self.pool(text).free(taken: [])?.prefixLength == bits)
+        #expect(try self.pool(text).free(1, taken: []).first?.prefixLength == bits)
     }
 
     @Test(arguments: ["10.0.0.0/4", "10.244.0.0/25", "fd00::/64"])

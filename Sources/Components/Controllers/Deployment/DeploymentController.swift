@@ -80,9 +80,8 @@ package struct DeploymentController: Controller {
             guard step.result.writes.isEmpty, !Self.oldPodsRemain(rollout, world) else { return step }
         }
         let namespace = rollout.deployment.metadata.namespace
-        var taken: Set<String> = []
-        for set in world.list(AppsV1.ReplicaSet.self, namespace: namespace) { taken.insert(set.metadata.name) }
-        switch rollout.makeNewSet(collidesWith: taken.contains) {
+        let sets = world[AppsV1.ReplicaSet.resource]
+        switch rollout.makeNewSet(collidesWith: { sets[ObjectKey(namespace: namespace, name: $0)] != nil }) {
         case .create(let write, let name):
             step.result.writes = [write]
             step.created = name

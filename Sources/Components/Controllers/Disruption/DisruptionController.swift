@@ -15,7 +15,7 @@ package struct DisruptionController: Controller {
     package var watches: [Watch<ObjectKey>] {
         [
             .objects(PolicyV1.PodDisruptionBudget.self),
-            Watch(CoreV1.Pod.resource) { change, world in
+            Watch(CoreV1.Pod.resource, indexes: [LabelIndex.pods]) { change, world in
                 let labels = [change.old, change.new].compactMap { object -> [String: String]? in
                     let metadata: MetaV1.ObjectMeta? = object.map { $0[1] }
                     return metadata?.labels
@@ -35,7 +35,8 @@ package struct DisruptionController: Controller {
 
     package func reconcile(_ key: ObjectKey, _ world: borrowing World, now: Instant) -> Reconciliation {
         guard let budget = world.get(PolicyV1.PodDisruptionBudget.self, key) else { return Reconciliation() }
-        let pods = world.list(CoreV1.Pod.self, namespace: key.namespace).filter { budget.counts($0.metadata.labels) }
+        let pods = LabelIndex.candidates(for: budget.spec.selector?.matchLabels ?? [:], in: key.namespace, world)
+            .filter { budget.counts($0.metadata.labels) }
         let events = Self.ambiguities(of: budget, pods, world)
         let pass = BudgetPass(budget: budget, pods: pods, events: events, now: now)
         guard pass.dependsOnScale else { return pass.reconciliation(PodScale()) }

@@ -21,7 +21,7 @@ package struct EndpointSliceController: Controller {
         else {
             return Reconciliation()
         }
-        let pods = world.list(CoreV1.Pod.self, namespace: key.namespace)
+        let pods = LabelIndex.candidates(for: service.spec.selector, in: key.namespace, world)
         let present = world.list(DiscoveryV1.EndpointSlice.self, by: .slicesByService, "\(key)").filter { slice in
             slice.manager == DiscoveryV1.EndpointSlice.controllerName && !slice.metadata.isDeleting
         }

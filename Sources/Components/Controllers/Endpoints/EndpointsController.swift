@@ -31,7 +31,7 @@ package struct EndpointsController: Controller {
             return Reconciliation(present.map { [.delete($0)] } ?? [])
         }
         guard service.selectsPods, !service.metadata.isDeleting else { return Reconciliation() }
-        let pods = world.list(CoreV1.Pod.self, namespace: key.namespace)
+        let pods = LabelIndex.candidates(for: service.spec.selector, in: key.namespace, world)
         let endpoints = PodEndpoint.all(of: service, pods, family: service.families[0])
         var wanted = present ?? CoreV1.Endpoints()
         wanted.metadata.namespace = key.namespace

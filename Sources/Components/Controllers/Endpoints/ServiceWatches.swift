@@ -7,21 +7,14 @@ internal import Wire
 /// The watches shared by the Endpoints and EndpointSlice controllers: Services and the pods they select.
 enum ServiceWatches {
     static let all: [Watch<ObjectKey>] = [
-        .objects(CoreV1.Service.self),
-        Watch(CoreV1.Pod.resource) { change, world in
+        .objects(CoreV1.Service.self, indexes: [LabelIndex.services]),
+        Watch(CoreV1.Pod.resource, indexes: [LabelIndex.pods]) { change, world in
             var keys: Set<ObjectKey> = []
-            let labels = [change.old, change.new].compactMap { object -> [String: String]? in
-                guard let object else { return nil }
-                let metadata: MetaV1.ObjectMeta = object[1]
-                return metadata.labels
-            }
-            for service in world.list(CoreV1.Service.self, namespace: change.metadata.namespace) {
-                let selector = service.spec.selector
-                guard !selector.isEmpty else { continue }
-                let isFound = labels.contains { labels in
-                    selector.allSatisfy { labels[$0.key] == $0.value }
-                }
-                if isFound { keys.insert(ObjectKey(service.metadata)) }
+            for case let object? in [change.old, change.new] {
+                let pod = CoreV1.Pod(underlying: object)
+                // A pod without an address is no endpoint.
+                guard !pod.status.podIP.isEmpty || !pod.status.podIPs.isEmpty || change.new == nil else { continue }
+                keys.formUnion(LabelIndex.services(selecting: pod.metadata, world))
             }
             return keys.sorted()
         },

@@ -17,13 +17,16 @@ package struct CIDRPool: Hashable, Sendable {
         self.partBits = partBits
     }
 
-    /// Returns the lowest subnet that is not among `taken`; nil when there is none left.
-    package func free(taken: Set<CIDR>) -> CIDR? {
+    /// Returns the lowest `count` subnets that are not among `taken`; fewer when there are no more.
+    package func free(_ count: Int, taken: Set<CIDR>) -> [CIDR] {
+        var parts: [CIDR] = []
         for index in 0..<Self.partsMax {
-            guard let part = self.range.subnet(at: index, prefixLength: self.partBits) else { break }
-            if !taken.contains(part) { return part }
+            guard parts.count < count, let part = self.range.subnet(at: index, prefixLength: self.partBits) else {
+                break
+            }
+            if !taken.contains(part) { parts.append(part) }
         }
-        return nil
+        return parts
     }
 }
 

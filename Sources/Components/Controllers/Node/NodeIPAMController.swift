@@ -28,10 +28,13 @@ package struct NodeIPAMController: Controller {
 
     package func reconcile(_ key: ObjectKey, _ world: borrowing World, now: Instant) -> Reconciliation {
         let nodes = world.list(CoreV1.Node.self)
-        var taken = Set(nodes.flatMap { $0.spec.podCIDRs + [$0.spec.podCIDR] }.compactMap { CIDR($0)?.masked })
+        let bare = nodes.filter { $0.spec.podCIDR.isEmpty && !$0.metadata.isDeleting }
+        guard !bare.isEmpty else { return Reconciliation() }
+        let taken = Set(nodes.flatMap { $0.spec.podCIDRs + [$0.spec.podCIDR] }.compactMap { CIDR($0)?.masked })
         var result = Reconciliation()
-        for node in nodes where node.spec.podCIDR.isEmpty && !node.metadata.isDeleting {
-            let parts = self.pools.compactMap { $0.free(taken: taken) }
+        let free = self.pools.map { $0.free(bare.count, taken: taken) }
+        for (place, node) in bare.enumerated() {
+            let parts = free.compactMap { $0.dropFirst(place).first }
             guard let first = parts.first, parts.count == self.pools.count else {
                 result.events.append(
                     EventNote(
@@ -43,7 +46,6 @@ package struct NodeIPAMController: Controller {
                 )
                 continue
             }
-            taken.formUnion(parts)
             var updated = node
             updated.spec.podCIDR = first.description
             updated.spec.podCIDRs = parts.map(\.description)
