@@ -3,16 +3,28 @@ internal import Core
 internal import KubernetesClient
 internal import Linux
 internal import Logging
+internal import Transport
 
 /// A `martlet apiserver` of the measured program as a child process, on a store of its own, in a directory that is
 /// removed with it. Other components run beside it only where a benchmark starts them.
 final class APIBenchServer {
+    /// The place where objects are stored.
+    enum Storage {
+        case builtIn
+        /// The built-in store with the largest quota that etcd recommends.
+        case large
+        /// Debian's etcd with that quota, for API servers on consecutive ports.
+        case etcd(apiServers: Int)
+    }
+
+    private let program: String
     private let directory: String
     /// The child processes, in the order in which they were started.
-    private var processes: [ServerProcess] = []
+    private(set) var processes: [ServerProcess] = []
 
-    private init() throws {
-        self.directory = try ServerProcess.makeDirectory(for: "api")
+    private init(program: String, port: Int) throws {
+        self.program = program
+        self.directory = try ServerProcess.makeDirectory(for: "api-\(port)")
     }
 
     /// The path of the administrator's kubeconfig.
@@ -21,16 +33,18 @@ final class APIBenchServer {
 
     /// Starts a server, runs `body` once it answers, and then stops all processes and removes their files.
     static func with<Value>(
+        program: String = MeasuredProgram.path,
         port: Int,
+        store: Storage = .builtIn,
         logger: Logger,
         _ body: (APIBenchServer) async throws -> Value
     ) async throws -> Value {
-        let server = try APIBenchServer()
+        let server = try APIBenchServer(program: program, port: port)
         defer {
             for process in server.processes.reversed() { process.stop() }
             try? Files.removeTree(server.directory)
         }
-        try await server.start(port: port, logger: logger)
+        try await server.start(port: port, store: store, logger: logger)
         return try await body(server)
     }
 
@@ -48,13 +62,38 @@ final class APIBenchServer {
     }
 
     private func run(_ arguments: [String]) throws -> ServerProcess {
-        let process = ServerProcess("martlet \(arguments[0])", program: MeasuredProgram.path, arguments)
+        let process = ServerProcess("martlet \(arguments[0])", program: self.program, arguments)
         self.processes.append(process)
         try process.start()
         return process
     }
 
-    private func start(port: Int, logger: Logger) async throws {
+    /// Starts the store if it is a process of its own, and returns each API server's arguments for it.
+    private func prepare(_ store: Storage, in directory: String, port: Int) async throws -> [[String]] {
+        let large = ["--data-dir", directory, "--quota-backend-bytes", String(8 << 30)]
+        switch store {
+        case .builtIn: return [["--data-dir", directory]]
+        case .large: return [large]
+        case .etcd(let count):
+            let (url, peer) = ("http://127.0.0.1:\(port + count)", "http://127.0.0.1:\(port + count + 1)")
+            let urls = ["--listen-client-urls", url, "--advertise-client-urls", url, "--listen-peer-urls", peer]
+            let etcd = ServerProcess("etcd", program: "/usr/bin/etcd", large + urls)
+            self.processes.append(etcd)
+            try etcd.start()
+            let target = try StoreTarget(
+                name: etcd.name,
+                endpoints: [.tcp(host: "127.0.0.1", port: port + count)],
+                pids: [],
+                tls: nil,
+                logger: BenchCluster.logger
+            )
+            try await StoreCluster(processes: [etcd], target: target).waitUntilReady()
+            await target.shutdown()
+            return Array(repeating: ["--etcd-servers", url], count: count)
+        }
+    }
+
+    private func start(port: Int, store: Storage, logger: Logger) async throws {
         guard let pods = CIDR("10.244.0.0/16"), let services = CIDR("10.96.0.0/12") else {
             throw BenchError(message: "the default CIDRs are invalid")
         }
@@ -71,16 +110,19 @@ final class APIBenchServer {
         let layout = ClusterLayout(options)
         try EncryptionKeys.make(layout.encryption)
         let arguments = [
-            "apiserver", "--data-dir", layout.store, "--bind-address", "127.0.0.1", "--secure-port", String(port),
+            "apiserver", "--bind-address", "127.0.0.1",
             "--tls-cert-file", "\(layout.pki)/apiserver.crt", "--tls-private-key-file", "\(layout.pki)/apiserver.key",
             "--client-ca-file", "\(layout.pki)/ca.crt", "--encryption-provider-config", layout.encryption,
             "--service-account-signing-key-file", "\(layout.pki)/sa.key",
         ]
-        let process = try self.run(arguments)
         try identity.writeKubeconfig()
-        let configuration = identity.clientConfiguration(.administrator)
-        let target = try APITarget(name: "martlet", configuration, pid: nil, logger: logger)
-        try await process.wait { (try? await target.send("GET", path: "/readyz")) != nil }
-        await target.shutdown()
+        var configuration = identity.clientConfiguration(.administrator)
+        for (port, own) in zip(port..., try await self.prepare(store, in: layout.store, port: port)) {
+            let process = try self.run(arguments + own + ["--secure-port", String(port)])
+            configuration.endpoint = .tcp(host: "127.0.0.1", port: port)
+            let target = try APITarget(name: "martlet", configuration, pid: nil, logger: logger)
+            try await process.wait { (try? await target.send("GET", path: "/readyz")) != nil }
+            await target.shutdown()
+        }
     }
 }

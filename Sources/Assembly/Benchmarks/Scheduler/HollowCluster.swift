@@ -87,7 +87,7 @@ struct HollowCluster: Sendable {
         return .object(spec)
     }
 
-    private static func node(_ number: Int) -> JSONValue {
+    static func node(_ number: Int) -> JSONValue {
         let name = JSONValue.string(Self.nodeName(number))
         let labels = JSONObject([(Self.hostKey, name), (Self.zoneKey, .string("zone-\(number % 10)"))])
         let amounts: JSONValue = ["cpu": "4", "memory": "32Gi", "pods": "110"]

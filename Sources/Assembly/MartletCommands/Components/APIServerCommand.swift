@@ -14,6 +14,7 @@ struct APIServerCommand: AsyncParsableCommand {
     )
 
     @Option(help: "Data directory of the embedded store, used without --etcd-servers.") var dataDir: String?
+    @Option(help: "Size of the embedded store in bytes, above which writes are refused.") var quotaBackendBytes: Int?
     @OptionGroup var etcd: ExternalStore.Flags
     @Option(help: "Listen address; by default all of the IP families of services.") var bindAddress: String?
     @Option(help: "HTTPS listen port.") var securePort = 6443
@@ -60,7 +61,7 @@ struct APIServerCommand: AsyncParsableCommand {
         try self.admission.options().apply(to: &configuration)
         try self.aggregation.apply(to: &configuration, files)
         try self.requests.apply(to: &configuration)
-        try self.history.apply(to: &configuration)
+        try self.history.apply(to: &configuration, quotaBytes: self.quotaBackendBytes.map { Int64($0) })
         configuration.features = try self.features.gates()
         configuration.features.logThoseWithoutEffect(to: logger)
         try self.versions.apply(to: &configuration.features)
@@ -76,6 +77,9 @@ struct APIServerCommand: AsyncParsableCommand {
         if (self.dataDir == nil) == ((self.etcd.etcdServers ?? "").allSatisfy { $0 == "," }) {
             throw ValidationError("one of --data-dir and --etcd-servers is needed")
         }
+        if let quotaBackendBytes, self.dataDir == nil || quotaBackendBytes < 16 << 20 {
+            throw ValidationError("--quota-backend-bytes needs --data-dir, and is at least \(16 << 20)")
+        }
     }
 
     /// Opens the store, and closes it however `body` ends.
@@ -87,7 +91,9 @@ struct APIServerCommand: AsyncParsableCommand {
         if let etcd = try self.etcd.store() {
             return try await etcd.run(files, logger: logger) { store, _ in try await body(store) }
         }
-        let member = try await StoreMember.open(dataDirectory: self.dataDir ?? "", logger: logger)
+        var configuration = StoreMemberConfiguration(dataDirectory: self.dataDir ?? "")
+        if let quotaBackendBytes { configuration.quotaBytes = quotaBackendBytes }
+        let member = try await StoreMember.open(configuration, logger: logger)
         let result = await withThrowingTaskGroup(of: Void.self) { group in
             group.addPart("store") { try await member.waitForEnd() }
             group.addPart("API server") { try await body(member) }

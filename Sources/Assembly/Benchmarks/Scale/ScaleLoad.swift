@@ -1,0 +1,154 @@
+internal import Core
+internal import Documents
+internal import KubernetesAPI
+internal import KubernetesClient
+internal import Logging
+internal import Synchronization
+internal import Wire
+
+/// Builds the cluster of the scale benchmark, and then keeps it busy at its full size.
+struct ScaleLoad: Sendable {
+    private static let replicas = 15
+    /// This gives a namespace 3,000 pods, which is Kubernetes' published limit.
+    private static let applicationsPerNamespace = 200
+    /// The most pods that are wanted but not Running. A slow machine thus lowers the rate instead of piling up work.
+    private static let startingMax = 300
+
+    let options: ScaleBenchCommand
+    /// The administrator's client.
+    let client: KubernetesClient
+    /// The API servers, over which the nodes are spread.
+    let servers: [ClientConfiguration]
+    let record: ScaleRecord
+    let logger: Logger
+
+    /// The number of Deployments, each of which has a Service.
+    private var applications: Int { self.options.nodes * 2 }
+
+    func run() async throws {
+        try await withThrowingTaskGroup(of: Void.self) { group in
+            group.addPart("progress") { try await Self.every(.seconds(10)) { self.record.printProgress() } }
+            group.addPart("nodes") { try await self.runNodes() }
+            group.addTask {
+                try await Self.wait(for: "all nodes", within: .seconds(300 + self.options.nodes)) {
+                    self.record.nodeCount == self.options.nodes
+                }
+                try await self.rollOut()
+                self.record.endPhase("Building the cluster")
+                try await self.keepBusy()
+                self.record.endPhase("At full size")
+            }
+            try await group.next()
+            group.cancelAll()
+        }
+    }
+
+    /// Runs `body` at fixed times until it throws. It leaves out the turns that it has missed.
+    static func every(_ period: Duration, _ body: () async throws -> Void) async throws {
+        // Nodes must not fall into step.
+        var next = ContinuousClock.now + period * Double.random(in: 0..<1)
+        while true {
+            try await Task.sleep(until: next)
+            try await body()
+            next = max(next + period, .now)
+        }
+    }
+
+    private static func wait(
+        for what: String,
+        within limit: Duration = .seconds(300),
+        checkingEvery period: Duration = .milliseconds(20),
+        _ isDone: () async throws -> Bool
+    ) async throws {
+        let deadline = ContinuousClock.now + limit
+        while try await !isDone() {
+            guard ContinuousClock.now < deadline else { throw BenchError(message: "waited \(limit) for \(what)") }
+            try await Task.sleep(for: period)
+        }
+    }
+
+    private func runNodes() async throws {
+        try await withThrowingDiscardingTaskGroup { group in
+            for number in 0..<self.options.nodes {
+                // A node's failure cancels the group, and is the error to report.
+                while number - self.record.nodeCount >= 4, !group.isCancelled {
+                    try await Task.sleep(for: .milliseconds(10))
+                }
+                guard group.addTaskUnlessCancelled(operation: { try await HollowKubelet(number, of: self).run() })
+                else { return }
+            }
+        }
+    }
+
+    private func rollOut() async throws {
+        var namespaces: [String] = []
+        let start = ContinuousClock.now
+        for number in 0..<self.applications {
+            let (namespace, pods) = ("scale-\(number / Self.applicationsPerNamespace)", number * Self.replicas)
+            if namespaces.last != namespace {
+                namespaces.append(namespace)
+                try await self.create(CoreV1.Namespace.self, ["metadata": ["name": .string(namespace)]])
+            }
+            try await Task.sleep(until: start + .seconds(pods) / self.options.podRate)
+            try await Self.wait(for: "pods to start") { pods - self.record.podCount < Self.startingMax }
+            try await self.createApplication("app-\(number)", in: namespace)
+        }
+        try await Self.wait(for: "the last pods") { self.record.podCount >= self.applications * Self.replicas }
+        for namespace in namespaces {
+            try await Self.wait(for: "the controllers in \(namespace)", checkingEvery: .seconds(1)) {
+                let deployments = try await self.client.list(AppsV1.Deployment.self, namespace: namespace).items
+                let slices = try await self.client.list(DiscoveryV1.EndpointSlice.self, namespace: namespace).items
+                return deployments.allSatisfy { Int($0.status.availableReplicas) == Self.replicas }
+                    && slices.flatMap(\.endpoints).count == deployments.count * Self.replicas
+            }
+        }
+    }
+
+    private func createApplication(_ name: String, in namespace: String) async throws {
+        let labels: JSONValue = ["app": .string(name)]
+        let metadata: JSONValue = ["name": .string(name), "namespace": .string(namespace)]
+        let service: JSONValue = ["selector": labels, "ports": [["port": 80]]]
+        let deployment: JSONValue = [
+            "replicas": .integer(Int64(Self.replicas)), "selector": ["matchLabels": labels],
+            "template": ["metadata": ["labels": labels], "spec": HollowCluster.podSpec()],
+        ]
+        try await self.create(CoreV1.Service.self, ["metadata": metadata, "spec": service])
+        try await self.create(AppsV1.Deployment.self, ["metadata": metadata, "spec": deployment])
+    }
+
+    private func create<Object: TypedMessage>(_ type: Object.Type, _ json: JSONValue) async throws {
+        try await self.record.measure(.create) { try await self.client.create(Object(json: json.encoded)) }
+    }
+
+    private func keepBusy() async throws {
+        let (client, record) = (self.client, self.record)
+        try await withThrowingTaskGroup(of: Void.self) { group in
+            for _ in 0..<self.options.churn {
+                group.addPart("churn") { try await Self.every(.seconds(1)) { try await self.deletePod() } }
+            }
+            group.addPart("lists") {
+                try await Self.every(.seconds(10)) {
+                    try await record.measure(.listPods) { try await client.list(CoreV1.Pod.self, namespace: "scale-0") }
+                    try await record.measure(.listNodes) { try await client.list(CoreV1.Node.self) }
+                }
+            }
+            group.addTask { try await Task.sleep(for: .seconds(self.options.seconds)) }
+            try await group.next()
+            group.cancelAll()
+        }
+    }
+
+    private func deletePod() async throws {
+        let key = self.record.pods.withLock { pods in
+            if let place = pods.indices.randomElement() { pods.swapAt(place, pods.count - 1) }
+            return pods.popLast()
+        }
+        guard let key else { return }
+        try await self.record.measure(.get) {
+            try await self.client.get(CoreV1.Pod.self, namespace: key.namespace, name: key.name)
+        }
+        try await self.record.measure(.delete) {
+            try await self.client.delete(CoreV1.Pod.self, namespace: key.namespace, name: key.name)
+        }
+    }
+}
