@@ -264,6 +264,32 @@ struct VolumeTests {
         }
     }
 
+    @Test(arguments: [false, true]) func aMountIsRecursivelyReadOnlyIfPossible(isPossible: Bool) throws {
+        try Scratch.with { root in
+            var pod = makePod("c")
+            pod.spec.containers[0].volumeMounts = [
+                CoreV1.VolumeMount {
+                    ($0.name, $0.mountPath, $0.readOnly) = ("v", "/v", true)
+                    $0.recursiveReadOnly = .ifPossible
+                }
+            ]
+            var configuration = Kubelet.Configuration(nodeName: "n", nodeIPs: [], runtimeSocketPath: "")
+            configuration.rootDirectory = root
+            let files = ContainerFiles(
+                pod: pod,
+                container: pod.spec.containers[0],
+                paths: PodPaths(configuration, pod.metadata),
+                volumes: ["v": root],
+                images: [:],
+                system: RecordingSystemCalls(),
+                logger: Logger(label: "test"),
+                hasRecursiveReadOnly: isPossible
+            )
+            let mounts = try files.mounts(attempt: 0, environment: [])
+            #expect(mounts.first?.recursiveReadOnly == isPossible)
+        }
+    }
+
     @Test func tokensBelongToThePodsOnlyUser() throws {
         let projections = ["vault", ""].map { audience in
             CoreV1.ServiceAccountTokenProjection { ($0.audience, $0.path) = (audience, "token") }

@@ -15,6 +15,8 @@ struct ContainerFiles {
     let images: [String: String]
     let system: any SystemCalls
     let logger: Logger
+    /// True if the runtime can make mounts recursively read-only, which decides about `IfPossible`.
+    var hasRecursiveReadOnly = false
 
     /// The mounts in the order in which they are made.
     func mounts(
@@ -113,7 +115,8 @@ struct ContainerFiles {
         case .bidirectional: mount.propagation = .propagationBidirectional
         default: mount.propagation = .propagationPrivate
         }
-        mount.recursiveReadOnly = volumeMount.readOnly && volumeMount.recursiveReadOnly == .enabled
+        let mode = volumeMount.readOnly ? volumeMount.recursiveReadOnly : nil
+        mount.recursiveReadOnly = mode == .enabled || (mode == .ifPossible && self.hasRecursiveReadOnly)
         return mount
     }
 

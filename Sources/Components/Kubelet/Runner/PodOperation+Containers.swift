@@ -66,7 +66,8 @@ extension PodOperation {
             volumes: self.shared.volumePlaces.withLock { $0 },
             images: request.images,
             system: self.context.system,
-            logger: self.context.logger
+            logger: self.context.logger,
+            hasRecursiveReadOnly: try await self.hasRecursiveReadOnly(for: container)
         )
         let hosts = self.hostsFile
         let paths = self.paths
