@@ -12,8 +12,8 @@ package struct MediaRange: Hashable, Sendable {
         guard let name = parts.first else { return nil }
         let types = name.split(separator: "/", maxSplits: 1)
         if types.count == 2 {
-            self.type = types[0].lowercased()
-            self.subtype = types[1].lowercased()
+            self.type = types[0].inLowerCase
+            self.subtype = types[1].inLowerCase
         } else if name == "*" {
             self.type = "*"
             self.subtype = "*"
@@ -53,6 +53,12 @@ package struct MediaRange: Hashable, Sendable {
 }
 
 extension Substring {
+    /// `lowercased()` consults Unicode's tables for each letter.
+    fileprivate var inLowerCase: String {
+        let isLower = self.withBytes { $0.allSatisfy { $0 < UInt8(ascii: "A") || (0x5B..<0x80).contains($0) } }
+        return isLower ? String(self) : self.lowercased()
+    }
+
     fileprivate func trimmingSpaces() -> Substring {
         func isText(_ byte: UInt8) -> Bool { byte != UInt8(ascii: " ") && byte != UInt8(ascii: "\t") }
         guard let first = self.utf8.firstIndex(where: isText), let last = self.utf8.lastIndex(where: isText) else {

@@ -1,5 +1,6 @@
 internal import CMessages
 internal import CProtobufC
+internal import Glibc
 
 /// The declaration of one field.
 // SAFETY: points into immutable tables that live as long as the program.
@@ -21,6 +22,23 @@ package struct FieldSchema: @unchecked Sendable {
     package var name: String { String(cString: self.table.pointee.name) }
     /// The JSON name; nil for inline fields and for parts of messages that have a JSON form of their own.
     package var json: String? { optionalString(self.table.pointee.json) }
+    /// True if there is a JSON name.
+    var hasJSONName: Bool { self.table.pointee.json != nil }
+
+    /// The bytes of the JSON name, which live as long as the program; empty if there is none.
+    package var jsonBytes: UnsafeBufferPointer<UInt8> {
+        guard let json = self.table.pointee.json else { return UnsafeBufferPointer(start: nil, count: 0) }
+        return UnsafeBufferPointer(
+            start: UnsafeRawPointer(json).assumingMemoryBound(to: UInt8.self),
+            count: strlen(json)
+        )
+    }
+
+    /// True if JSON omits the field when it is unset (`omitempty`). Go omits a non-pointer struct only with `omitzero`.
+    package var isLeftOut: Bool {
+        let isStruct = self.label == .singular && !self.isPointer && self.table.pointee.message != nil
+        return self.isOmittedWhenEmpty && (!isStruct || self.omitsZero)
+    }
 
     package var label: Label {
         let flags = Int(self.table.pointee.flags)
@@ -84,7 +102,9 @@ package struct FieldSchema: @unchecked Sendable {
     }
 
     private func list(_ raw: UnsafePointer<CChar>?) -> [String] {
-        optionalString(raw)?.split(separator: "|").map(String.init) ?? []
+        guard let raw else { return [] }
+        return UnsafeRawBufferPointer(start: raw, count: strlen(raw)).split(separator: UInt8(ascii: "|"))
+            .map { String(decoding: UnsafeRawBufferPointer(rebasing: $0), as: UTF8.self) }
     }
 }
 

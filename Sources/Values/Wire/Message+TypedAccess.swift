@@ -60,6 +60,6 @@ extension Message {
     /// message differs from an absent one.
     private func keepsEmptyMessage(_ number: Int) -> Bool {
         guard let field = self.schema.field(number: number), case .message = field.kind else { return false }
-        return field.json == nil && !field.isInline
+        return !field.hasJSONName && !field.isInline
     }
 }

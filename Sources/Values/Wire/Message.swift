@@ -55,8 +55,34 @@ package struct Message: Sendable {
         return result
     }
 
+    /// Makes room for this many set fields.
+    package mutating func reserveCapacity(_ count: Int) {
+        if count > 1 { self.entries.reserveCapacity(min(count, self.schema.fields.count)) }
+    }
+
+    /// Visits the fields that the message's JSON object has, in its order and with those of inline messages. The value
+    /// is nil for an unset field that JSON shows all the same.
+    package func forEachMember(_ visit: (FieldSchema, Value?) -> Void) {
+        for field in self.schema.fieldsInJSONOrder {
+            let place = self.place(of: field.number)
+            if field.isInline, let schema = field.message {
+                if let place, case .message(let inner) = self.entries[place].value {
+                    inner.forEachMember(visit)
+                } else {
+                    Message(schema).forEachMember(visit)
+                }
+            } else if let place {
+                if field.hasJSONName { visit(field, self.entries[place].value) }
+            } else if field.hasJSONName, !field.isLeftOut {
+                visit(field, nil)
+            }
+        }
+    }
+
     private func place(of number: Int) -> Int? {
-        self.entries.firstIndex { $0.number == number }
+        var place = 0
+        while place < self.entries.count, Int(self.entries[place].number) < number { place += 1 }
+        return place < self.entries.count && Int(self.entries[place].number) == number ? place : nil
     }
 
     private mutating func remove(_ number: Int) {
@@ -68,8 +94,9 @@ package struct Message: Sendable {
             self.entries.removeAll { self.schema.field(number: Int($0.number))?.oneof == field.oneof }
         }
         let entry = Entry(number: Int32(number), value: value)
-        let place = self.entries.firstIndex { $0.number > number } ?? self.entries.endIndex
-        self.entries.insert(entry, at: place)
+        var place = self.entries.count
+        while place > 0, self.entries[place - 1].number > entry.number { place -= 1 }
+        if place == self.entries.count { self.entries.append(entry) } else { self.entries.insert(entry, at: place) }
     }
 
     /// Appends a field whose number is higher than that of every set field. Decoders use this.

@@ -10,7 +10,9 @@ struct MessageReader {
     func read(_ raw: UnsafeRawPointer, _ schema: MessageSchema) -> Message {
         var message = Message(schema)
         guard let descriptors = schema.table.pointee.descriptor.pointee.fields else { return message }
-        for index in 0..<Int(schema.table.pointee.field_count) {
+        let indices = 0..<Int(schema.table.pointee.field_count)
+        message.reserveCapacity(indices.count { !Self.isBlank(raw, descriptors[$0]) })
+        for index in indices {
             let field = FieldSchema(table: schema.table.pointee.fields + index)
             let descriptor = descriptors[index]
             if let value = self.value(raw, field: field, descriptor: descriptor) {
@@ -55,6 +57,17 @@ struct MessageReader {
         }
         guard let value = self.scalar(place, kind) else { return nil }
         return Message.isDropped(value, field: field, kind: kind) ? nil : value
+    }
+
+    /// True if a field is most likely unset or zero. It only decides how much memory a message is given at first.
+    private static func isBlank(_ raw: UnsafeRawPointer, _ descriptor: ProtobufCFieldDescriptor) -> Bool {
+        let place = raw + Int(descriptor.offset)
+        let isInOneof = descriptor.flags & PROTOBUF_C_FIELD_FLAG_ONEOF.rawValue != 0
+        guard !isInOneof else { return true }
+        guard descriptor.type == PROTOBUF_C_TYPE_STRING, descriptor.label != PROTOBUF_C_LABEL_REPEATED else {
+            return place.load(as: UInt32.self) == 0
+        }
+        return (place.load(as: UnsafePointer<CChar>?.self)?.pointee ?? 0) == 0
     }
 
     /// True if a numeric field is present, even if zero.
@@ -134,7 +147,7 @@ extension Message {
     /// True if a decoder drops the value, because its zero value means unset.
     package static func isDropped(_ value: Value, field: FieldSchema, kind: FieldSchema.Kind) -> Bool {
         guard !field.isPointer, value.isZero else { return false }
-        if case .message = kind { return field.json != nil || field.isInline }
+        if case .message = kind { return field.hasJSONName || field.isInline }
         return true
     }
 }

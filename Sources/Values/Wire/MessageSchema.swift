@@ -21,6 +21,9 @@ package struct MessageSchema: @unchecked Sendable {
         self.table = table
     }
 
+    /// The message's index in `all`.
+    package var tableIndex: Int { self.table - martlet_message_at(0) }
+
     /// Every message of the table.
     package static var all: [MessageSchema] {
         (0..<Int(martlet_message_count())).map(MessageSchema.init(tableIndex:))
@@ -39,6 +42,8 @@ package struct MessageSchema: @unchecked Sendable {
     package var metadata: String? { optionalString(self.table.pointee.metadata) }
     /// The message's custom JSON form, if that is not an object of its fields (facts: `json_form`).
     package var jsonForm: String? { optionalString(self.table.pointee.json_form) }
+    /// True if there is a `jsonForm`.
+    package var hasJSONForm: Bool { self.table.pointee.json_form != nil }
     /// True for a timestamp message, whose seconds field is present even at the epoch and absent only if it is unset.
     var isTime: Bool { self.table.pointee.json_form.map { strncmp($0, "string:rfc3339", 14) == 0 } ?? false }
     package var mapType: String? { optionalString(self.table.pointee.map_type) }
@@ -48,13 +53,10 @@ package struct MessageSchema: @unchecked Sendable {
     package var documentation: String? { optionalString(self.table.pointee.description) }
 
     /// The fields by ascending number.
-    package var fields: FieldList { FieldList(message: self) }
+    package var fields: FieldList { FieldList(message: self, isInJSONOrder: false) }
 
     /// The fields in the order of JSON output.
-    package var fieldsInJSONOrder: some RandomAccessCollection<FieldSchema> {
-        let fields = self.fields
-        return fields.indices.lazy.map { fields[Int(self.table.pointee.json_order[$0])] }
-    }
+    package var fieldsInJSONOrder: FieldList { FieldList(message: self, isInJSONOrder: true) }
 
     package func field(number: Int) -> FieldSchema? {
         self.index(ofField: UInt32(truncatingIfNeeded: number)).map { self.fields[$0] }
@@ -62,13 +64,37 @@ package struct MessageSchema: @unchecked Sendable {
 
     /// The field with a JSON name; fields of inline messages are not looked into.
     package func field(json: String) -> FieldSchema? {
-        self.fields.first { field in field.table.pointee.json.map { strcmp($0, json) == 0 } ?? false }
+        var json = json
+        return json.withUTF8 { self.field(json: $0, searchesInline: false) }
+    }
+
+    /// The field that holds a member of the message's JSON, which may be a field of an inline message.
+    package func member(json: String) -> FieldSchema? {
+        var json = json
+        return json.withUTF8 { self.field(json: $0, searchesInline: true) }
+    }
+
+    private func field(json name: UnsafeBufferPointer<UInt8>, searchesInline: Bool) -> FieldSchema? {
+        guard let start = name.baseAddress, let first = name.first else { return nil }
+        for field in self.fields {
+            guard let json = field.table.pointee.json, UInt8(truncatingIfNeeded: json[0]) == first else { continue }
+            if strlen(json) == name.count, memcmp(json, start, name.count) == 0 { return field }
+        }
+        guard searchesInline else { return nil }
+        for field in self.fields where field.isInline {
+            if let found = field.message?.field(json: name, searchesInline: true) { return found }
+        }
+        return nil
     }
 
     /// The place of a field in the table, by binary search.
     func index(ofField number: UInt32) -> Int? {
         var low = 0
         var high = Int(self.table.pointee.field_count)
+        // Most messages number their fields without gaps.
+        if number > 0, number <= high, self.table.pointee.fields[Int(number) - 1].number == number {
+            return Int(number) - 1
+        }
         while low < high {
             let middle = (low + high) / 2
             let found = self.table.pointee.fields[middle].number
@@ -82,22 +108,42 @@ package struct MessageSchema: @unchecked Sendable {
 extension MessageSchema: Hashable {
     package static func == (left: MessageSchema, right: MessageSchema) -> Bool { left.table == right.table }
     package func hash(into hasher: inout Hasher) { hasher.combine(self.table) }
+
+    /// The hash that `Dictionary` and `Set` use. Walks over an object look up a plan for each message in it, and no
+    /// client can choose these keys, so that SipHash would be wasted on them.
+    package func _rawHashValue(seed: Int) -> Int { ((self.tableIndex ^ seed) &* 0x1E37_79B9_7F4A_7C15) >> 32 }
 }
 
 extension MessageSchema: CustomStringConvertible {
     package var description: String { self.name }
 }
 
-/// The fields of a message, by ascending number.
+/// The fields of a message, by ascending number or in the order of its JSON.
 package struct FieldList: RandomAccessCollection, Sendable {
+    /// Other modules would run the standard library's iterator unspecialized.
+    package struct Iterator: IteratorProtocol {
+        let fields: FieldList
+        var position = 0
+
+        package mutating func next() -> FieldSchema? {
+            guard self.position < self.fields.endIndex else { return nil }
+            self.position += 1
+            return self.fields[self.position - 1]
+        }
+    }
+
     let message: MessageSchema
+    let isInJSONOrder: Bool
+
+    package func makeIterator() -> Iterator { Iterator(fields: self) }
 
     package var startIndex: Int { 0 }
     package var endIndex: Int { Int(self.message.table.pointee.field_count) }
 
     package subscript(position: Int) -> FieldSchema {
-        precondition(self.indices.contains(position), "a field index must be below the field count")
-        return FieldSchema(table: self.message.table.pointee.fields + position)
+        precondition(position >= 0 && position < self.endIndex, "a field index must be below the field count")
+        let place = self.isInJSONOrder ? Int(self.message.table.pointee.json_order[position]) : position
+        return FieldSchema(table: self.message.table.pointee.fields + place)
     }
 }
 

@@ -42,7 +42,7 @@ struct AdmissionAttributes: Sendable {
     var subresource: String { self.call.subresource }
 
     /// True if the write carries a subresource's own kind rather than the object itself.
-    var isOnPart: Bool { self.object.schema != self.definition.schema }
+    var isOnPart: Bool { self.object.schema != self.call.codec.definition.schema }
 
     /// The name of the object that is written, or whose subresource is called.
     var name: String { self.isOnPart ? self.call.name : self.object.objectMeta.name }
@@ -58,6 +58,8 @@ struct AdmissionAttributes: Sendable {
     /// - Returns: the paths of the fields that a built-in kind does not have. A custom resource is just pruned.
     @discardableResult
     mutating func replaceObject(by value: JSONValue, as definition: ResourceDefinition) throws(JSONError) -> [String] {
+        let managers = self.isOnPart ? nil : self.object.objectMeta.managedFields
+        defer { if let managers { self.restoreIfDamaged(managers) } }
         if let custom = self.call.definition.custom, self.object.unstructured != nil {
             var pruned: [String] = []
             self.object = try custom.read(value, unknownFields: &pruned)
@@ -68,6 +70,20 @@ struct AdmissionAttributes: Sendable {
         ObjectRules.setDefaults(&changed)
         self.object = VersionConversion.convert(changed, to: self.object.schema)
         return decoder.unknownFields
+    }
+
+    /// Undoes a mutation that made the managed fields unreadable, since every later apply would fail.
+    private mutating func restoreIfDamaged(_ managers: [MetaV1.ManagedFieldsEntry]) {
+        guard self.object.objectMeta.managedFields != managers else { return }
+        do throws(JSONError) {
+            _ = try FieldManagers(self.object.objectMeta.managedFields)
+        } catch {
+            self.object.objectMeta.managedFields = managers
+            self.notes.warn(
+                ".metadata.managedFields was in an invalid state after admission; this could be caused by an outdated "
+                    + "mutating admission controller; please fix your requests: \(error.message)"
+            )
+        }
     }
 
     /// True if the write is on an object of this kind, not on a subresource.

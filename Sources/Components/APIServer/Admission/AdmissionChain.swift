@@ -26,7 +26,8 @@ struct AdmissionChain: Sendable {
 
     /// Runs validating admission, on an object that has passed the validation of its kind.
     func validate(_ attributes: inout AdmissionAttributes) async throws {
-        for step in self.steps + self.system where step.sees(attributes) { try await step.validate(&attributes) }
+        for step in self.steps where step.sees(attributes) { try await step.validate(&attributes) }
+        for step in self.system where step.sees(attributes) { try await step.validate(&attributes) }
     }
 
     func undo(_ attributes: AdmissionAttributes) async {
@@ -34,7 +35,8 @@ struct AdmissionChain: Sendable {
     }
 
     func settle(_ attributes: AdmissionAttributes) async {
-        for step in self.steps + self.system { await step.settle(attributes) }
+        for step in self.steps { await step.settle(attributes) }
+        for step in self.system { await step.settle(attributes) }
     }
 }
 

@@ -42,7 +42,7 @@ package enum PolicyPatch {
     }
 
     private static func atomicPaths<Schema>(in tree: JSONTree<Schema>, at path: String) -> [String] {
-        var paths = !tree.isNull && [.whole(.list), .whole(.object)].contains(tree.structure) ? [path] : []
+        var paths = !tree.value.isNull && [.whole(.list), .whole(.object)].contains(tree.structure) ? [path] : []
         for member in tree.members where tree.schema.declares(member.name) {
             paths += Self.atomicPaths(in: member.value, at: "\(path).\(member.name)")
         }

@@ -21,8 +21,8 @@ extension CustomKind {
         if view.apiVersion != resource.apiVersion {
             errors.append(.invalid("apiVersion", view.apiVersion, "must be \(resource.apiVersion)"))
         }
-        let json = view.json
-        errors += SchemaValidator.errors(json, self.schema, from: old?.jsonValue)
+        let (json, oldJSON) = self.values(view, old?.unstructured)
+        errors += SchemaValidator.errors(json, self.schema, from: oldJSON)
         for path in self.scale.map({ [$0.specReplicas, $0.statusReplicas] }) ?? [] {
             guard let count = view.value(at: path)?.integer, !(0...Int64(Int32.max)).contains(count) else { continue }
             let detail = count < 0 ? "should be a non-negative integer" : "should be less than or equal to \(Int32.max)"
@@ -38,8 +38,26 @@ extension CustomKind {
                 + "to complete validation"
             return errors + [.invalid(FieldPath(), .null, text)]
         }
-        errors += RuleChecker.errors(json, self.schema, from: old?.jsonValue)
+        errors += RuleChecker.errors(json, self.schema, from: oldJSON)
         return errors
+    }
+
+    /// Both states as JSON. A member that did not change is parsed once.
+    private func values(_ new: Unstructured.Object, _ old: Unstructured.Object?) -> (new: JSONValue, old: JSONValue?) {
+        var (new, old) = (new, old)
+        let texts = new.encodedMembers
+        // The managed fields matter only to checks of the whole object, and to whether that is unchanged.
+        if self.schema.programs.isEmpty, self.schema.rules.options.isEmpty, texts != old?.encodedMembers {
+            new.metadata.managedFields = []
+            old?.metadata.managedFields = []
+        }
+        let json = new.json
+        guard let old else { return (json, .none) }
+        let oldJSON = old.json { name, text in
+            guard texts[name] != text else { return json[name] }
+            return try? JSONParser.parse(text)
+        }
+        return (json, .some(oldJSON))
     }
 }
 

@@ -45,10 +45,12 @@ enum ListElements {
         switch value {
         case .null, .bool, .integer, .double, .string: return []
         case .object(let object):
-            return object.members.sorted { $0.key < $1.key }.flatMap { member in
-                schema.member(member.key).map { Self.duplicates(member.value, schema: $0, at: place.child(member.key)) }
-                    ?? []
+            var errors: [FieldError] = []
+            for member in object.membersByName where member.value.isContainer {
+                guard let inner = schema.member(member.key) else { continue }
+                errors += Self.duplicates(member.value, schema: inner, at: place.child(member.key))
             }
+            return errors
         case .array(let elements):
             var errors = Self.duplicates(elements, schema: schema, at: place)
             if let items = schema.items {
@@ -71,7 +73,7 @@ enum ListElements {
             return elements.enumerated().filter { !seen.insert($0.element).inserted }
                 .map { .duplicate(place.index($0.offset).path, BadValue($0.element)) }
         case "map":
-            var seen: Set<[JSONValue?]> = []
+            var seen = Set<[JSONValue?]>(minimumCapacity: elements.count)
             return elements.enumerated().filter { !seen.insert(Self.keys($0.element, schema)).inserted }
                 .map { index, element in
                     let keys = JSONObject(schema.listMapKeys.compactMap { name in element[name].map { (name, $0) } })

@@ -40,7 +40,7 @@ struct RuleChecker {
         old: JSONValue?,
         isUnchanged: Bool = false
     ) {
-        guard schema.hasRules, value != .null, !self.isStopped else { return }
+        guard schema.hasRules, !value.isNull, !self.isStopped else { return }
         let old = old == .null ? nil : old
         let isUnchanged = isUnchanged || old == value
         if !schema.programs.isEmpty { self.apply(schema, value: value, old: old, isUnchanged: isUnchanged, at: place) }
@@ -54,8 +54,8 @@ struct RuleChecker {
             }
         case .object(let object):
             let isMap = schema.additional != nil && schema.properties.isEmpty
-            for member in object.members.sorted(by: { $0.key < $1.key }) {
-                guard let inner = schema.member(member.key) else { continue }
+            for member in object.membersByName {
+                guard let inner = schema.member(member.key), inner.hasRules else { continue }
                 let innerPlace = isMap ? place.key(member.key) : place.child(member.key)
                 self.check(member.value, schema: inner, at: innerPlace, old: old?[member.key], isUnchanged: isUnchanged)
             }
@@ -69,6 +69,8 @@ struct RuleChecker {
         isUnchanged: Bool,
         at place: SchemaPlace
     ) {
+        guard !isUnchanged || schema.programs.contains(where: { $0.isTransition }) else { return }
+        let old: JSONValue? = schema.programs.contains { $0.needsOld } ? old : .none
         let current = RuleValues.value(value, schema)
         let before = old.map { RuleValues.value(ListElements.aligned($0, with: value, schema), schema) }
         for rule in schema.programs where !self.isStopped {
@@ -152,21 +154,25 @@ extension RuleChecker {
             case .string(let text): return Self.text(text, schema)
             case .array(let elements): return .list(elements.map { Self.value($0, schema?.items) })
             case .object(let object):
-                let entries = object.members.sorted { $0.key < $1.key }.flatMap { member -> [(String, CELValue)] in
-                    let value = Self.value(member.value, schema?.member(member.key))
-                    guard schema?.properties[member.key] != nil else { return [(member.key, value)] }
+                var entries: [(String, CELValue)] = []
+                entries.reserveCapacity(object.count)
+                for member in object.membersByName {
+                    guard let property = schema?.property(member.key) else {
+                        entries.append((member.key, Self.value(member.value, schema?.member(member.key))))
+                        continue
+                    }
                     // A null property is absent. One whose name cannot be escaped still counts in comparisons.
-                    guard member.value != .null else { return [] }
-                    let names = CELFieldName.spellings(member.key)
-                    return (names.isEmpty ? [member.key] : names).map { ($0, value) }
+                    guard !member.value.isNull else { continue }
+                    let value = Self.value(member.value, property.schema)
+                    for name in property.spellings { entries.append((name, value)) }
                 }
                 return .map(CELMap(entries))
             }
         }
 
         private static func text(_ text: String, _ schema: StructuralSchema?) -> CELValue {
-            guard schema?.type == "string" else { return .string(text) }
-            switch schema?.rules.format {
+            guard let format = schema?.rules.format, schema?.type == "string" else { return .string(text) }
+            switch format {
             case "date-time": return CELTimestamp(text).map { .timestamp($0) } ?? .string(text)
             case "date": return CELTimestamp(text + "T00:00:00Z").map { .timestamp($0) } ?? .string(text)
             case "duration": return CELDuration(text).map { .duration($0) } ?? .string(text)

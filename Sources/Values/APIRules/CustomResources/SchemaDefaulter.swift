@@ -9,58 +9,57 @@ struct SchemaDefaulter {
     /// Sets the defaults of a value and of all that it holds. Doing so twice changes nothing more.
     static func apply(to value: inout JSONValue, _ schema: StructuralSchema) {
         var defaulter = Self()
-        defaulter.fill(&value, schema)
+        if let filled = defaulter.filled(value, schema) { value = filled }
     }
 
-    private mutating func fill(_ value: inout JSONValue, _ schema: StructuralSchema) {
-        guard self.bytesLeft > 0 else { return }
+    /// Returns the value with its defaults; nil if it lacks none.
+    private mutating func filled(_ value: JSONValue, _ schema: StructuralSchema) -> JSONValue? {
+        guard self.bytesLeft > 0 else { return .none }
+        let own = self.withOwnDefaults(value, schema)
+        let inner = (own ?? value).replacingChildren { _, name, child in
+            guard let schema = name.map({ schema.member($0) }) ?? schema.items else { return .none }
+            return self.filled(child, schema)
+        }
+        if let inner { return .some(inner) }
+        return own
+    }
+
+    /// Returns the value with the defaults of its missing members or elements; nil if none is missing. A null in a
+    /// field that is not nullable counts as missing.
+    private mutating func withOwnDefaults(_ value: JSONValue, _ schema: StructuralSchema) -> JSONValue? {
         switch value {
-        case .null, .bool, .integer, .double, .string: return
-        case .array(var elements):
-            guard let items = schema.items else { return }
-            value = .null
-            for index in elements.indices {
-                if Self.isMissing(elements[index], items), let standard = self.standard(of: items) {
-                    elements[index] = standard
-                }
-                self.fill(&elements[index], items)
+        case .null, .bool, .integer, .double, .string: return .none
+        case .array(let elements):
+            guard let items = schema.items, !items.isNullable, elements.contains(where: { $0.isNull }) else {
+                return .none
             }
-            value = .array(elements)
+            return .some(.array(elements.map { $0.isNull ? self.standard(of: items) ?? .null : $0 }))
         case .object(var object):
-            value = .null
-            for (name, property) in schema.properties { self.fill(name, property, in: &object) }
-            if case .schema(let additional) = schema.additional {
-                for name in object.keys where schema.properties[name] == nil {
-                    self.fill(name, additional, in: &object, isNamed: false)
+            var (dropped, isChanged) = (TextSet(), false)
+            for member in object.members where member.value.isNull {
+                guard let inner = schema.member(member.key), !inner.isNullable else { continue }
+                if let standard = self.standard(of: inner) {
+                    object[member.key] = standard
+                } else {
+                    dropped.insert(member.key)
                 }
+                isChanged = true
             }
-            value = .object(object)
+            for property in schema.defaulted {
+                guard case .none = object[property.name] else { continue }
+                object[property.name] = self.standard(of: property.schema)
+                isChanged = true
+            }
+            guard isChanged else { return .none }
+            object.remove(dropped)
+            return .some(.object(object))
         }
-    }
-
-    private mutating func fill(
-        _ name: String,
-        _ schema: StructuralSchema,
-        in object: inout JSONObject,
-        isNamed: Bool = true
-    ) {
-        if Self.isMissing(object[name], schema), isNamed || object[name] != nil {
-            // A null in a field that is not nullable counts as an absent value.
-            object[name] = self.standard(of: schema)
-        }
-        guard var member = object[name] else { return }
-        self.fill(&member, schema)
-        object[name] = member
     }
 
     /// The schema's default, counted against the limit.
     private mutating func standard(of schema: StructuralSchema) -> JSONValue? {
-        guard self.bytesLeft > 0, let standard = schema.standard else { return nil }
-        self.bytesLeft -= standard.encoded.count
-        return standard
-    }
-
-    private static func isMissing(_ value: JSONValue?, _ schema: StructuralSchema) -> Bool {
-        value == nil || (value == .null && !schema.isNullable)
+        guard self.bytesLeft > 0 else { return .none }
+        self.bytesLeft -= schema.standardBytes
+        return schema.standard
     }
 }

@@ -21,6 +21,8 @@ struct SchemaRule: Sendable {
     /// The rule's program. A stored rule may have stopped compiling, and must not be skipped in silence then.
     let program: Result<CELProgram, CELCompileError>
     let messageProgram: CELProgram?
+    /// True if the rule or its message may use `oldSelf`.
+    var needsOld: Bool { self.isTransition || self.messageProgram != nil }
 
     /// Compiles a rule; nil if it has no expression.
     init?(_ json: JSONValue, _ scope: Scope) {

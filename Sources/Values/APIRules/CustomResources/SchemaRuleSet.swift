@@ -1,7 +1,7 @@
 package import Documents
 
 /// A schema's value validations: its constraints other than type and structure.
-package struct SchemaRuleSet: Sendable {
+package final class SchemaRuleSet: Sendable {
     package let format: String?
     package let pattern: String?
     let expression: SchemaPattern?

@@ -12,6 +12,7 @@ enum SchemaTypes {
 
     static func fault(_ value: JSONValue, _ schema: StructuralSchema) -> Fault? {
         let found = Self.name(of: value)
+        if found == schema.type, !schema.isIntOrString { return nil }
         let wanted = schema.isIntOrString ? ["integer", "string"] : schema.type.isEmpty ? [] : [schema.type]
         guard !wanted.isEmpty else { return nil }
         if value == .null, schema.isNullable { return nil }

@@ -3,7 +3,7 @@ internal import KubernetesAPI
 
 extension SchemaValidator {
     mutating func validate(_ text: String, rules: SchemaRuleSet, at place: SchemaPlace) {
-        let length = text.unicodeScalars.count
+        let length = rules.maxLength == nil && rules.minLength == nil ? 0 : text.unicodeScalars.count
         if let most = rules.maxLength, length > most {
             self.add(.tooLong(place.path, max: Int(clamping: most)))
         }

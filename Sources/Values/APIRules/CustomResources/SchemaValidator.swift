@@ -39,7 +39,7 @@ struct SchemaValidator {
                 text: "must be of type \(fault.wanted)\(fault.shown)"
             )
         }
-        if value == .null { return }
+        if value.isNull { return }
         self.validateCombinations(value, rules: schema.rules, at: place)
         switch value {
         case .string(let text): self.validate(text, rules: schema.rules, at: place)
@@ -108,7 +108,7 @@ struct SchemaValidator {
         if let most = rules.maxProperties, object.count > most {
             self.add(.tooMany(place.path, count: object.count, max: Int(clamping: most)))
         }
-        for member in object.members.sorted(by: { $0.key < $1.key }) {
+        for member in object.membersByName {
             guard let known = schema.member(member.key) else { continue }
             self.validate(member.value, schema: known, at: place.child(member.key), old: old?[member.key])
         }

@@ -4,7 +4,7 @@ package import Wire
 
 /// The ownership rules of a custom resource, read from its schema.
 package struct StructuralOwnership: OwnershipSchema {
-    private indirect enum Place {
+    private enum Place {
         /// An object with `apiVersion`, `kind` and `metadata`.
         case resource(StructuralSchema)
         case value(StructuralSchema)
@@ -86,8 +86,8 @@ package struct StructuralOwnership: OwnershipSchema {
     package func declares(_ name: String) -> Bool {
         switch self.place {
         case .resource(let schema):
-            ["apiVersion", "kind", "metadata"].contains(name) || schema.properties[name] != nil
-        case .value(let schema): schema.properties[name] != nil
+            ["apiVersion", "kind", "metadata"].contains(name) || schema.declares(name)
+        case .value(let schema): schema.declares(name)
         case .declared(let rules): rules.declares(name)
         case .text, .free: false
         }
@@ -119,6 +119,16 @@ extension FieldComparison {
             return
         }
         let rules = StructuralOwnership(custom.schema)
-        self.init(from: JSONTree(old.jsonValue, rules), to: JSONTree(new.jsonValue, rules))
+        // A member with the same text in both has no changes, and is not parsed.
+        func tree(_ object: Message, beside other: Message) -> JSONTree<StructuralOwnership> {
+            guard let view = object.unstructured else { return JSONTree(object.jsonValue, rules) }
+            let others = other.unstructured?.encodedMembers ?? [:]
+            let json = view.json { name, text in
+                guard others[name] != text else { return .none }
+                return try? JSONParser.parse(text)
+            }
+            return JSONTree(json, rules)
+        }
+        self.init(from: tree(old, beside: new), to: tree(new, beside: old))
     }
 }

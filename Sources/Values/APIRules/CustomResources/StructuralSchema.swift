@@ -1,3 +1,4 @@
+internal import CEL
 package import Documents
 
 /// The structural schema of one value of a custom resource: the value's type and structure are declared once, at its
@@ -12,10 +13,22 @@ package final class StructuralSchema: Sendable {
         case schema(StructuralSchema)
     }
 
+    /// A declared property.
+    struct Property {
+        let name: String
+        let schema: StructuralSchema
+        /// The names that it has in CEL; its own if that cannot be escaped.
+        let spellings: [String]
+    }
+
     /// `object`, `array`, `string`, `integer`, `number`, `boolean`; empty where the schema does not say.
     package let type: String
     /// The schemas of an object's declared properties.
     package let properties: TextMap<StructuralSchema>
+    /// The same, sorted by name: a search compares a few short names in less time than it takes to hash one.
+    private let sortedProperties: [Property]
+    /// The properties that have a default.
+    let defaulted: [Property]
     /// The `additionalProperties`; nil if none are allowed.
     package let additional: Additional?
     /// The schema of an array's elements.
@@ -30,6 +43,8 @@ package final class StructuralSchema: Sendable {
     package let isIntOrString: Bool
     /// The `default` for an omitted value.
     package let standard: JSONValue?
+    /// The size of the default as JSON, in bytes.
+    let standardBytes: Int
     /// `atomic`, `set`, `map`; nil where the schema does not say.
     package let listType: String?
     package let listMapKeys: [String]
@@ -51,6 +66,11 @@ package final class StructuralSchema: Sendable {
         self.json = json
         self.type = json["type"]?.string ?? ""
         self.properties = Self.schemas(json["properties"])
+        self.sortedProperties = self.properties.sorted { $0.key < $1.key }.map { name, schema in
+            let spellings = CELFieldName.spellings(name)
+            return Property(name: name, schema: schema, spellings: spellings.isEmpty ? [name] : spellings)
+        }
+        self.defaulted = self.sortedProperties.filter { $0.schema.standardBytes > 0 }
         switch json["additionalProperties"] {
         case .bool(true): self.additional = .any
         case .object(let object): self.additional = .schema(StructuralSchema(.object(object)))
@@ -62,6 +82,7 @@ package final class StructuralSchema: Sendable {
         self.isEmbedded = json["x-kubernetes-embedded-resource"]?.bool ?? false
         self.isIntOrString = json["x-kubernetes-int-or-string"]?.bool ?? false
         self.standard = json["default"]
+        self.standardBytes = self.standard?.encoded.count ?? 0
         self.listType = json["x-kubernetes-list-type"]?.string
         self.listMapKeys = json["x-kubernetes-list-map-keys"]?.array?.compactMap(\.string) ?? []
         self.mapType = json["x-kubernetes-map-type"]?.string
@@ -90,9 +111,24 @@ package final class StructuralSchema: Sendable {
         return schemas
     }
 
+    private func place(of name: String) -> Int? {
+        var (low, high) = (0, self.sortedProperties.count)
+        while high - low > 8 {
+            let middle = (low + high) / 2
+            if name < self.sortedProperties[middle].name { high = middle } else { low = middle }
+        }
+        for place in low..<high where self.sortedProperties[place].name.isSame(as: name) { return place }
+        return nil
+    }
+
+    /// True if the schema has a property of this name.
+    func declares(_ name: String) -> Bool { self.place(of: name) != nil }
+
+    func property(_ name: String) -> Property? { self.place(of: name).map { self.sortedProperties[$0] } }
+
     /// The schema of a member; nil where nothing is known of it.
     package func member(_ name: String) -> StructuralSchema? {
-        if let property = self.properties[name] { return property }
+        if let place = self.place(of: name) { return self.sortedProperties[place].schema }
         if case .schema(let schema) = self.additional { return schema }
         return nil
     }

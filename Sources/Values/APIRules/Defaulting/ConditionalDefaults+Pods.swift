@@ -42,22 +42,27 @@ extension ConditionalDefaults {
             if selector.divisor.string.isEmpty { selector.divisor = Resource.Quantity(.zero) }
         }
         table.add(CoreV1.ResourceRequirements.self) { resources in
-            Self.round(&resources.limits)
-            Self.round(&resources.requests)
+            var (limits, requests) = (resources.limits, resources.requests)
+            if Self.round(&limits) { resources.limits = limits }
+            if Self.round(&requests) { resources.requests = requests }
         }
     }
 
     /// Returns the default pull policy. The tag `latest`, explicit or implied, can move, so it is always pulled.
     static func pullPolicy(of image: String) -> CoreV1.PullPolicy {
-        ImageName.tag(of: image) == "latest" ? .always : .ifNotPresent
+        // Another tag or a digest decides the matter, whether or not the reference is valid.
+        let lastMark = image.utf8.last { $0 == UInt8(ascii: ":") || $0 == UInt8(ascii: "/") }
+        if lastMark == UInt8(ascii: ":"), !image.contains("latest") { return .ifNotPresent }
+        return ImageName.tag(of: image) == "latest" ? .always : .ifNotPresent
     }
 
     /// Defaults each container's missing requests to its limits.
     private static func requestsFromLimits(_ spec: inout CoreV1.PodSpec) {
         func fill(_ containers: inout [CoreV1.Container]) {
-            for index in containers.indices where !containers[index].resources.limits.isEmpty {
-                let resources = containers[index].resources
-                containers[index].resources.requests = resources.limits.merging(resources.requests) { $1 }
+            for index in containers.indices {
+                let (limits, requests) = (containers[index].resources.limits, containers[index].resources.requests)
+                guard limits.keys.contains(where: { requests[$0] == nil }) else { continue }
+                containers[index].resources.requests = limits.merging(requests) { $1 }
             }
         }
         fill(&spec.containers)
@@ -99,11 +104,15 @@ extension ConditionalDefaults {
     }
 
     /// Amounts are kept to the thousandth, rounded up.
-    static func round(_ amounts: inout [String: Resource.Quantity]) {
+    /// - Returns: true if an amount changed.
+    @discardableResult static func round(_ amounts: inout [String: Resource.Quantity]) -> Bool {
+        var isChanged = false
         for (name, amount) in amounts {
-            guard let quantity = try? Quantity(amount.string) else { continue }
-            let rounded = Resource.Quantity(quantity.rounded(to: -3))
-            if rounded != amount { amounts[name] = rounded }
+            guard let rounded = (try? Quantity(amount.string))?.rounded(to: -3), rounded.description != amount.string
+            else { continue }
+            amounts[name] = Resource.Quantity(rounded)
+            isChanged = true
         }
+        return isChanged
     }
 }

@@ -46,6 +46,7 @@ package enum Defaults {
 
     private static func apply(toElement value: inout Value) {
         guard case .message(var message) = value else { return }
+        value = .bool(false)
         Self.apply(to: &message)
         value = .message(message)
     }

@@ -75,6 +75,12 @@ package struct FieldApplication<Schema: OwnershipSchema> {
         guard let last, !last.fields.isEmpty, let merged = try self.convert(merged, last.apiVersion) else {
             return merged
         }
+        // Most applies name the same fields as the one before.
+        if let applied = managers.owned[self.key], last.apiVersion == self.apiVersion,
+            last.fields.subtracting(applied.fields).isEmpty
+        {
+            return merged
+        }
         let before = last.fields.withStructs(merged.schema)
         let pruned = try self.addingBackOwned(
             merged,

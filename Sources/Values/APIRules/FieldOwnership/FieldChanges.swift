@@ -1,4 +1,4 @@
-/// The fields in which two states of a value differ: one tree for all kinds of change, so that one walk finds them.
+/// The fields in which two states of a value differ. One walk finds all kinds of change.
 struct FieldChanges {
     struct Kinds: OptionSet {
         let rawValue: Int
@@ -10,18 +10,22 @@ struct FieldChanges {
     /// The changes to the value itself; empty if only its children changed. It has more than one kind if a list element
     /// turned into several with the same keys, or the reverse.
     var kinds: Kinds = []
-    /// The changes inside the value, sorted by path element.
-    var inside: [(element: FieldPathElement, changes: FieldChanges)] = []
+    /// The changes inside the value, in any order.
+    private(set) var added: [FieldSet.Node] = []
+    private(set) var modified: [FieldSet.Node] = []
+    private(set) var removed: [FieldSet.Node] = []
 
-    private var isEmpty: Bool { self.kinds.isEmpty && self.inside.isEmpty }
-
-    /// The paths of one kind of change.
-    func set(_ kind: Kinds) -> FieldSet {
-        FieldSet(
-            self.inside.map { element, changes in
-                FieldSet.Node(element, isMember: changes.kinds.contains(kind), children: changes.set(kind))
-            }
-        )
+    /// Notes the changes of a value inside this one.
+    private mutating func note(_ inner: FieldChanges, at element: FieldPathElement) {
+        func add(_ kind: Kinds, _ inside: [FieldSet.Node], to nodes: inout [FieldSet.Node]) {
+            let isMember = inner.kinds.contains(kind)
+            guard isMember || !inside.isEmpty else { return }
+            if nodes.isEmpty { nodes.reserveCapacity(4) }
+            nodes.append(FieldSet.Node(element, isMember: isMember, children: FieldSet(inside)))
+        }
+        add(.added, inner.added, to: &self.added)
+        add(.modified, inner.modified, to: &self.modified)
+        add(.removed, inner.removed, to: &self.removed)
     }
 
     /// Compares two states of a value, of which one may not be there.
@@ -37,14 +41,14 @@ struct FieldChanges {
             if before.isEmpty, after.isEmpty {
                 changes.kinds = .modified
             } else {
-                changes.inside = Self.inside(before, after)
+                changes = Self.inside(before, after)
             }
         case .set, .keyed:
             let (before, after) = (old?.elements ?? [], new?.elements ?? [])
             if before.isEmpty, after.isEmpty {
                 changes.kinds = .modified
             } else if let inside = Self.inside(some, before: before, after: after) {
-                changes.inside = inside
+                changes = inside
             } else {
                 changes.kinds = .modified
             }
@@ -58,11 +62,10 @@ struct FieldChanges {
     private static func inside<Tree: OwnershipTree>(
         _ before: [OwnershipMember<Tree>],
         _ after: [OwnershipMember<Tree>]
-    ) -> [(element: FieldPathElement, changes: FieldChanges)] {
-        var found: [(element: FieldPathElement, changes: FieldChanges)] = []
+    ) -> FieldChanges {
+        var found = FieldChanges()
         func note(_ name: String, old: Tree?, new: Tree?) {
-            let changes = Self.between(old, new)
-            if !changes.isEmpty { found.append((.member(name), changes)) }
+            found.note(Self.between(old, new), at: .member(name))
         }
         var (o, n) = (0, 0)
         while o < before.count || n < after.count {
@@ -86,15 +89,25 @@ struct FieldChanges {
         _ list: Tree,
         before: [Tree],
         after: [Tree]
-    ) -> [(element: FieldPathElement, changes: FieldChanges)]? {
+    ) -> FieldChanges? {
         guard let oldSteps = list.steps(to: before), let newSteps = list.steps(to: after) else { return nil }
+        var found = FieldChanges()
+        let steps = newSteps.isEmpty ? oldSteps : newSteps
+        if before.isEmpty || after.isEmpty || oldSteps == newSteps, steps.areDistinct {
+            for (index, step) in steps.enumerated() {
+                found.note(
+                    Self.between(before.isEmpty ? nil : before[index], after.isEmpty ? nil : after[index]),
+                    at: step
+                )
+            }
+            return found
+        }
         let oldBySteps = Dictionary(grouping: before.indices, by: { oldSteps[$0] })
         let newBySteps = Dictionary(grouping: after.indices, by: { newSteps[$0] })
-        var found: [(element: FieldPathElement, changes: FieldChanges)] = []
         for step in Set(oldSteps).union(newSteps).sorted() {
             let (old, new) = (oldBySteps[step] ?? [], newBySteps[step] ?? [])
             let changes = Self.between(old.map { before[$0] }, new.map { after[$0] })
-            if !changes.isEmpty { found.append((step, changes)) }
+            found.note(changes, at: step)
         }
         return found
     }

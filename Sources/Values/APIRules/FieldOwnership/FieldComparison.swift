@@ -13,9 +13,9 @@ package struct FieldComparison: Hashable, Sendable {
     /// Compares two states of an object.
     package init<Tree: OwnershipTree>(from old: Tree, to new: Tree) {
         let changes = FieldChanges.between(old, new)
-        self.added = changes.set(.added)
-        self.modified = changes.set(.modified)
-        self.removed = changes.set(.removed)
+        self.added = FieldSet(changes.added)
+        self.modified = FieldSet(changes.modified)
+        self.removed = FieldSet(changes.removed)
     }
 
     /// The difference without some fields and what is inside of them.

@@ -33,7 +33,7 @@ package struct FieldManagerKey: Hashable, Sendable {
 
     /// True if printable as Go defines it: letters, marks, numbers, punctuation, symbols and the ASCII space.
     package static func isPrintable(_ scalar: Unicode.Scalar) -> Bool {
-        if scalar == " " { return true }
+        if scalar.isASCII { return (0x20...0x7E).contains(scalar.value) }
         switch scalar.properties.generalCategory {
         case .control, .format, .surrogate, .privateUse, .unassigned, .lineSeparator, .paragraphSeparator,
             .spaceSeparator:

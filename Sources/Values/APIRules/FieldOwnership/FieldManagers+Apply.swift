@@ -13,10 +13,11 @@ extension FieldManagers {
     ///   - empty: an object of the kind with no fields set.
     /// - Returns: the resulting object, without defaults.
     /// - Throws: `StatusError`; whatever the conversion throws.
+    @specialized(where Schema == MessageOwnership) @specialized(where Schema == StructuralOwnership)
     package mutating func apply<Schema: OwnershipSchema>(
         _ config: JSONTree<Schema>,
         to live: JSONTree<Schema>,
-        empty: JSONTree<Schema>,
+        empty: @autoclosure () -> JSONTree<Schema>,
         _ application: FieldApplication<Schema>,
         now: MetaV1.Time
     ) throws -> JSONTree<Schema> {
@@ -29,6 +30,7 @@ extension FieldManagers {
                 apiVersion: application.apiVersion,
                 subresource: application.key.subresource
             )
+            let empty = empty()
             try managers.update(key, apiVersion: application.apiVersion, now: now) { _ in
                 FieldComparison(from: empty, to: live).excluding(application.ignored)
             }

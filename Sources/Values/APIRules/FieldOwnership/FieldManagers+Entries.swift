@@ -4,8 +4,9 @@ internal import Wire
 
 extension FieldManagers {
     /// Reads `metadata.managedFields`.
+    /// - Parameter areStored: true if the server wrote the entries. Their fields are then parsed only when needed.
     /// - Throws: `JSONError` where an entry is of another form than `FieldsV1`, or of no known operation.
-    package init(_ entries: [MetaV1.ManagedFieldsEntry]) throws(JSONError) {
+    package init(_ entries: [MetaV1.ManagedFieldsEntry], areStored: Bool = false) throws(JSONError) {
         for entry in entries {
             guard let operation = FieldManagerKey.Operation(rawValue: entry.operation.rawValue) else {
                 throw JSONError(code: .type, message: "managedFields: unknown operation \"\(entry.operation)\"")
@@ -13,38 +14,47 @@ extension FieldManagers {
             guard entry.fieldsType == "FieldsV1" else {
                 throw JSONError(code: .type, message: "managedFields: unsupported fields type \"\(entry.fieldsType)\"")
             }
-            let fields = try entry.fieldsV1.map { value throws(JSONError) in try FieldSet(json: value.raw) }
+            var owned = Owned(fields: FieldSet(), apiVersion: entry.apiVersion, time: entry.time)
+            if let text = entry.fieldsV1?.raw {
+                if areStored, text.starts(with: #"{"f:"#.utf8), FieldsText.isCanonical(text) {
+                    owned.unparsed = String(decoding: text, as: UTF8.self)
+                } else {
+                    owned.fields = try FieldSet(json: text)
+                }
+            }
             let key = FieldManagerKey(
                 manager: entry.manager,
                 operation: operation,
                 apiVersion: entry.apiVersion,
                 subresource: entry.subresource
             )
-            self.owned[key] = Owned(fields: fields ?? FieldSet(), apiVersion: entry.apiVersion, time: entry.time)
+            self.owned[key] = owned
         }
     }
 
     /// The entries in the order in which Kubernetes writes them: appliers first, then by time.
     package var entries: [MetaV1.ManagedFieldsEntry] {
-        let keys = self.owned.keys.sorted { left, right in
-            let (leftTime, rightTime) = (self.owned[left]?.time?.seconds ?? 0, self.owned[right]?.time?.seconds ?? 0)
+        let sorted = self.owned.sorted { one, other in
+            let (left, right) = (one.key, other.key)
+            let (leftTime, rightTime) = (one.value.time?.seconds ?? 0, other.value.time?.seconds ?? 0)
             if left.operation != right.operation { return left.operation == .apply }
             if leftTime != rightTime { return leftTime < rightTime }
             if left.manager != right.manager { return left.manager < right.manager }
             if left.apiVersion != right.apiVersion { return left.apiVersion < right.apiVersion }
             return left.subresource < right.subresource
         }
-        return keys.compactMap { key in self.owned[key].map { Self.entry(key, $0) } }
+        return sorted.map { Self.entry($0.key, $0.value) }
     }
 
     private static func entry(_ key: FieldManagerKey, _ owned: Owned) -> MetaV1.ManagedFieldsEntry {
         MetaV1.ManagedFieldsEntry {
+            $0.underlying.reserveCapacity(7)
             $0.manager = key.manager
             $0.operation = .init(rawValue: key.operation.rawValue)
             $0.apiVersion = owned.apiVersion
             $0.time = owned.time
             $0.fieldsType = "FieldsV1"
-            $0.fieldsV1 = MetaV1.FieldsV1 { $0.raw = owned.fields.json() }
+            $0.fieldsV1 = MetaV1.FieldsV1 { $0.raw = owned.unparsed.map { Array($0.utf8) } ?? owned.fields.json() }
             $0.subresource = key.subresource
         }
     }

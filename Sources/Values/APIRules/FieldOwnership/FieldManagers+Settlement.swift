@@ -12,6 +12,7 @@ extension FieldManagers {
         isForced: Bool,
         _ comparison: ComparisonInVersion
     ) throws {
+        guard !self.owned.isEmpty else { return }
         var known: [String: FieldComparison] = [:]
         var settled = self.owned
         var conflicts: [FieldManagerKey: FieldSet] = [:]
@@ -21,11 +22,13 @@ extension FieldManagers {
                 continue
             }
             known[owned.apiVersion] = changes
-            let lost = owned.fields.intersection(changes.changed)
+            guard owned.mayBeConcerned(by: changes) else { continue }
+            let fields = owned.fields
+            let lost = fields.intersection(changes.changed)
             if !lost.isEmpty { conflicts[key] = lost }
-            settled[key]?.fields = owned.fields.subtracting(lost).subtracting(changes.removed)
+            settled[key]?.fields = fields.subtracting(lost).subtracting(changes.removed)
         }
         guard isForced || conflicts.isEmpty else { throw FieldConflicts(conflicts) }
-        self.owned = settled.filter { !$0.value.fields.isEmpty }
+        self.owned = settled.filter { !$0.value.isEmpty }
     }
 }

@@ -1,19 +1,43 @@
+internal import Documents
 package import KubernetesAPI
 
 /// The owners of an object's fields (`metadata.managedFields`), by manager.
 package struct FieldManagers: Hashable, Sendable {
     /// The fields owned by one manager.
     package struct Owned: Hashable, Sendable {
-        package var fields: FieldSet
+        private var parsed: FieldSet
+        /// The stored text of the fields, as long as no write has concerned them. It is canonical and not empty.
+        var unparsed: String?
+
+        package var fields: FieldSet {
+            // A stored text with a name that is no path element owns nothing.
+            get { self.unparsed.flatMap { try? FieldSet(json: Array($0.utf8)) } ?? self.parsed }
+            set { (self.parsed, self.unparsed) = (newValue, nil) }
+        }
+
         /// The version of the object that the fields are of.
         package var apiVersion: String
         /// The time at which the manager last took ownership of fields.
         package var time: MetaV1.Time?
 
         package init(fields: FieldSet, apiVersion: String, time: MetaV1.Time?) {
-            self.fields = fields
+            self.parsed = fields
             self.apiVersion = apiVersion
             self.time = time
+        }
+
+        var isEmpty: Bool { self.unparsed == nil && self.parsed.isEmpty }
+
+        /// False if the unparsed text does not even mention one of the top-level fields that changed.
+        func mayBeConcerned(by changes: FieldComparison) -> Bool {
+            guard let text = self.unparsed else { return true }
+            let nodes = changes.added.nodes + changes.modified.nodes + changes.removed.nodes
+            // Each search reads the whole text.
+            return nodes.count > 8
+                || nodes.contains { node in
+                    guard case .member(let name) = node.element else { return true }
+                    return text.contains(JSONValue.string("f:" + name).text)
+                }
         }
     }
 

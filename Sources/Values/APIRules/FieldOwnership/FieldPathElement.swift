@@ -91,3 +91,8 @@ extension JSONValue {
         }
     }
 }
+
+extension [FieldPathElement] {
+    /// True if no step occurs twice.
+    var areDistinct: Bool { self.count < 2 || Set(self).count == self.count }
+}

@@ -25,7 +25,7 @@ extension FieldSet {
 
     /// The paths that the other set has not.
     package func subtracting(_ other: FieldSet) -> FieldSet {
-        if other.isEmpty { return self }
+        if other.isEmpty || self.isEmpty { return self }
         return Self.combine(self, other, keepsLeft: true, keepsRight: false) { left, right in
             Node(
                 left.element,
@@ -70,7 +70,6 @@ extension FieldSet {
         both: (Node, Node) -> Node
     ) -> FieldSet {
         var nodes: [Node] = []
-        nodes.reserveCapacity(max(left.nodes.count, right.nodes.count))
         var (l, r) = (0, 0)
         while l < left.nodes.count, r < right.nodes.count {
             if left.nodes[l].element == right.nodes[r].element {
@@ -85,8 +84,8 @@ extension FieldSet {
                 r += 1
             }
         }
-        if keepsLeft { nodes += left.nodes[l...] }
-        if keepsRight { nodes += right.nodes[r...] }
+        if keepsLeft, l < left.nodes.count { nodes += left.nodes[l...] }
+        if keepsRight, r < right.nodes.count { nodes += right.nodes[r...] }
         return FieldSet(sorted: nodes)
     }
 }

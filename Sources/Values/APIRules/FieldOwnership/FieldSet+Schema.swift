@@ -15,25 +15,30 @@ extension FieldSet {
         case .whole: return (true, FieldSet())
         case .members, .free:
             guard case .object(let object) = value else { return (false, FieldSet()) }
-            let nodes = object.compactMap { member -> Node? in
-                guard let rules = schema.member(member.key) else { return nil }
+            var nodes: [Node] = []
+            nodes.reserveCapacity(object.count)
+            for member in object.membersByName {
+                guard let rules = schema.member(member.key) else { continue }
                 let (isOwned, inside) = Self.fields(of: member.value, rules)
-                let isEmpty = member.value == .null || member.value.object?.isEmpty == true
+                let isEmpty = member.value.isNull || member.value.object?.isEmpty == true
                 let isMember = isOwned || isEmpty || !schema.declares(member.key)
-                return Node(.member(member.key), isMember: isMember, children: inside)
+                nodes.append(Node(.member(member.key), isMember: isMember, children: inside))
             }
             return (false, FieldSet(nodes))
         case .set, .keyed:
             let elements = JSONTree(value, schema).elements
             guard let steps = JSONTree(value, schema).steps(to: elements) else { return (false, FieldSet()) }
-            var nodes: [FieldPathElement: Node] = [:]
+            var nodes: [Node] = []
+            nodes.reserveCapacity(steps.count)
+            var places = [FieldPathElement: Int](minimumCapacity: steps.count)
             for (step, element) in zip(steps, elements) {
-                // Elements with duplicate keys are recorded without their fields, which belong to no single one.
-                let isFirst = nodes[step] == nil
-                let inside = isFirst ? Self.fields(of: element.value, element.schema).inside : FieldSet()
-                nodes[step] = Node(step, isMember: true, children: inside)
+                let earlier = places.updateValue(nodes.count, forKey: step)
+                // Elements with duplicate keys are recorded once, without their fields, which belong to no single one.
+                if let earlier { nodes[earlier] = Node(step, isMember: false) }
+                let inside = earlier == nil ? Self.fields(of: element.value, element.schema).inside : FieldSet()
+                nodes.append(Node(step, isMember: true, children: inside))
             }
-            return (false, FieldSet(Array(nodes.values)))
+            return (false, FieldSet(nodes))
         }
     }
 

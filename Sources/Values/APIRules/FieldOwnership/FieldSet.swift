@@ -26,7 +26,7 @@ package struct FieldSet: Hashable, Sendable {
 
     /// - Parameter nodes: in any order, each element once; those without content are left out.
     package init(_ nodes: [Node]) {
-        self.nodes = nodes.filter { !$0.isEmpty }
+        self.nodes = nodes.indices.contains { nodes[$0].isEmpty } ? nodes.filter { !$0.isEmpty } : nodes
         // The nodes are usually sorted already, and checking is cheaper than sorting.
         for index in self.nodes.indices.dropFirst() where !(self.nodes[index - 1].element < self.nodes[index].element) {
             self.nodes.sort { $0.element < $1.element }

@@ -4,78 +4,83 @@ internal import Documents
 struct FieldValidation {
     /// The errors, each with its path: `.spec.replicas: expected numeric (int or float), got string`.
     private(set) var errors: [String] = []
+    private var path: [FieldPathElement] = []
 
     /// The errors as one text, in the words of structured-merge-diff; nil where there are none.
     static func text<Schema: OwnershipSchema>(of tree: JSONTree<Schema>) -> String? {
         var validation = FieldValidation()
-        validation.check(tree.value, schema: tree.schema, at: "")
+        validation.check(tree.value, schema: tree.schema)
         guard validation.errors.count > 1 else { return validation.errors.first }
         return (["errors:"] + validation.errors.map { "  " + $0 }).joined(separator: "\n")
     }
 
-    private mutating func fail(_ path: String, _ message: String) {
+    private mutating func fail(_ message: String) {
+        let path = self.path.map(\.description).joined()
         self.errors.append(path.isEmpty ? message : "\(path): \(message)")
     }
 
-    private mutating func check<Schema: OwnershipSchema>(_ value: JSONValue, schema: Schema, at path: String) {
-        guard value != .null else { return }
+    private mutating func check<Schema: OwnershipSchema>(_ value: JSONValue, schema: Schema) {
+        guard !value.isNull else { return }
         switch schema.structure(of: value) {
-        case .members, .free, .whole(.object): self.checkMembers(of: value, schema, path)
-        case .set, .keyed, .whole(.list): self.checkElements(of: value, schema, path)
+        case .members, .free, .whole(.object): self.checkMembers(of: value, schema)
+        case .set, .keyed, .whole(.list): self.checkElements(of: value, schema)
         case .whole(.number):
             switch value {
             case .integer, .double: break
-            default: self.fail(path, "expected numeric (int or float), got \(value.goTypeName)")
+            default: self.fail("expected numeric (int or float), got \(value.goTypeName)")
             }
         case .whole(.string):
             guard value.string == nil else { return }
-            self.fail(path, "expected string, got &value.valueUnstructured{Value:\(value.goSyntax)}")
+            self.fail("expected string, got &value.valueUnstructured{Value:\(value.goSyntax)}")
         case .whole(.bool):
-            if value.bool == nil { self.fail(path, "expected boolean, got &{\(value.goText)}") }
+            if value.bool == nil { self.fail("expected boolean, got &{\(value.goText)}") }
         case .whole(.any): break
         }
     }
 
     private mutating func checkMembers<Schema: OwnershipSchema>(
         of value: JSONValue,
-        _ schema: Schema,
-        _ path: String
+        _ schema: Schema
     ) {
         guard case .object(let object) = value else {
-            return self.fail(path, "expected map, got &{\(value.goText)}")
+            return self.fail("expected map, got &{\(value.goText)}")
         }
-        for member in object.members.sorted(by: { $0.key < $1.key }) {
+        for member in object.membersByName {
+            self.path.append(.member(member.key))
+            defer { self.path.removeLast() }
             guard let rules = schema.member(member.key) else {
                 // As in Kubernetes, the remaining members are not checked.
-                return self.fail("\(path).\(member.key)", "field not declared in schema")
+                return self.fail("field not declared in schema")
             }
-            self.check(member.value, schema: rules, at: "\(path).\(member.key)")
+            self.check(member.value, schema: rules)
         }
     }
 
     private mutating func checkElements<Schema: OwnershipSchema>(
         of value: JSONValue,
-        _ schema: Schema,
-        _ path: String
+        _ schema: Schema
     ) {
         guard case .array(let elements) = value else {
-            return self.fail(path, "expected list, got &{\(value.goText)}")
+            return self.fail("expected list, got &{\(value.goText)}")
         }
         guard let rules = schema.element else { return }
-        var seen: Set<FieldPathElement> = []
+        let (list, structure) = (JSONTree(value, schema), schema.structure)
+        let steps = list.steps(to: list.elements)
+        var seen = Set<FieldPathElement>(minimumCapacity: elements.count)
         for (index, element) in elements.enumerated() {
             let step: FieldPathElement
-            if case .whole = schema.structure {
+            if case .whole = structure {
                 step = .index(index)
             } else {
-                let list = JSONTree(value, schema)
-                guard let found = list.steps(to: [JSONTree(element, rules)])?.first else {
-                    return self.fail(path, "element \(index): \(Self.reason(element, list))")
+                guard let found = steps?[index] ?? list.steps(to: [JSONTree(element, rules)])?.first else {
+                    return self.fail("element \(index): \(Self.reason(element, list))")
                 }
                 step = found
-                if !seen.insert(step).inserted { self.fail(path, "duplicate entries for key \(step)") }
+                if !seen.insert(step).inserted { self.fail("duplicate entries for key \(step)") }
             }
-            self.check(element, schema: rules, at: "\(path)\(step)")
+            self.path.append(step)
+            self.check(element, schema: rules)
+            self.path.removeLast()
         }
     }
 
@@ -90,7 +95,7 @@ struct FieldValidation {
             }
         }
         guard case .object = element else {
-            let kind = element == .null ? "a null element" : "non-map elements"
+            let kind = element.isNull ? "a null element" : "non-map elements"
             return "associative list with keys may not have \(kind)"
         }
         let keys = names.map(GoSyntax.quoted).joined(separator: " ")

@@ -16,7 +16,10 @@ extension JSONTree {
             if lives.isEmpty, configs.isEmpty { return config }
             var merged = lives
             for member in configs {
-                guard let held = lives[member.key], let rules = schema.member(member.key) else {
+                let held = lives[member.key]
+                // Without a change, the result shares the live object's storage, and later compares equal at once.
+                if !member.value.isContainer, held == .some(member.value) { continue }
+                guard let held, let rules = schema.member(member.key) else {
                     merged[member.key] = member.value
                     continue
                 }
@@ -40,6 +43,9 @@ extension JSONTree {
             let liveSteps = list.steps(to: lives.map { JSONTree($0, rules) }),
             let configSteps = list.steps(to: configs.map { JSONTree($0, rules) })
         else { return configs }
+        if liveSteps == configSteps, liveSteps.areDistinct {
+            return lives.indices.compactMap { Self.merge(live: lives[$0], config: configs[$0], schema: rules) }
+        }
         let livePlaces = Dictionary(grouping: lives.indices, by: { liveSteps[$0] })
         let isInConfig = Set(configSteps)
         var shared = configSteps.filter { livePlaces[$0] != nil }[...]

@@ -11,7 +11,6 @@ package struct JSONTree<Schema: OwnershipSchema>: OwnershipTree {
     }
 
     package var structure: FieldStructure { self.schema.structure(of: self.value) }
-    package var isNull: Bool { self.value == .null }
 
     package func isEqual(to other: JSONTree<Schema>) -> Bool {
         self.value.hasSameContent(as: other.value)
@@ -20,11 +19,16 @@ package struct JSONTree<Schema: OwnershipSchema>: OwnershipTree {
     /// The object's members, except for those that the schema does not declare.
     package var members: [OwnershipMember<JSONTree<Schema>>] {
         guard case .object(let object) = self.value else { return [] }
-        return object.members.compactMap { member in
+        return object.membersByName.compactMap { member in
             self.schema.member(member.key).map {
                 OwnershipMember(name: member.key, value: JSONTree(member.value, $0))
             }
-        }.sorted { $0.name < $1.name }
+        }
+    }
+
+    package func member(_ name: String) -> JSONTree<Schema>? {
+        guard let value = self.value[name], let schema = self.schema.member(name) else { return nil }
+        return JSONTree(value, schema)
     }
 
     package var elements: [JSONTree<Schema>] {
@@ -50,8 +54,11 @@ extension JSONValue {
         case (.array(let left), .array(let right)):
             left.count == right.count && zip(left, right).allSatisfy { $0.hasSameContent(as: $1) }
         case (.object(let left), .object(let right)):
-            left.count == right.count
-                && left.allSatisfy { member in right[member.key].map { member.value.hasSameContent(as: $0) } ?? false }
+            left.sharesStorage(with: right)
+                || (left.count == right.count
+                    && left.allSatisfy { member in
+                        right[member.key].map { member.value.hasSameContent(as: $0) } ?? false
+                    })
         default: self == other
         }
     }

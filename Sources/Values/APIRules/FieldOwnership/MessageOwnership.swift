@@ -61,7 +61,7 @@ package struct MessageOwnership: OwnershipSchema {
     private static func structure(_ kind: FieldSchema.Kind, _ field: FieldSchema?) -> FieldStructure {
         switch kind {
         case .message(let schema):
-            if schema.jsonForm != nil { return .whole(.any) }
+            if schema.hasJSONForm { return .whole(.any) }
             return (field?.structType ?? schema.mapType) == "atomic" ? .whole(.object) : .members
         case .string, .bytes: return .whole(.string)
         case .bool: return .whole(.bool)
@@ -74,7 +74,7 @@ package struct MessageOwnership: OwnershipSchema {
         case .map(let field): return MessageOwnership(elementOf: field)
         case .single(.message(let schema), let field):
             if schema.isKind, field == nil, name == "kind" || name == "apiVersion" { return Self(.typeMeta) }
-            return schema.steps(to: name)?.last.map { Self($0) }
+            return schema.member(json: name).map { Self($0) }
         case .single, .list, .typeMeta: return nil
         }
     }

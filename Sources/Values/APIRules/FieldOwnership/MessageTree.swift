@@ -37,11 +37,6 @@ package struct MessageTree: OwnershipTree {
 
     package var structure: FieldStructure { self.rules.structure }
 
-    package var isNull: Bool {
-        if case .null = self.content { return true }
-        return false
-    }
-
     package func isEqual(to other: MessageTree) -> Bool {
         switch (self.content, other.content) {
         case (.null, .null), (.empty, .empty): true
@@ -68,21 +63,10 @@ package struct MessageTree: OwnershipTree {
     }
 
     private static func addMembers(of message: Message, to members: inout [OwnershipMember<MessageTree>]) {
-        for field in message.schema.fields {
-            let value = message[field.number]
-            if field.isInline, let schema = field.message {
-                if case .message(let inner) = value {
-                    Self.addMembers(of: inner, to: &members)
-                } else {
-                    Self.addMembers(of: Message(schema), to: &members)
-                }
-                continue
-            }
-            if value == nil, MessageJSONEncoder.isLeftOut(field) { continue }
-            guard let name = field.json else { continue }
-            members.append(
-                OwnershipMember(name: name, value: Self(value.map { .value($0) } ?? Self.absent(field), field))
-            )
+        members.reserveCapacity(message.setFields.count + 2)
+        message.forEachMember { field, value in
+            let tree = Self(value.map { .value($0) } ?? Self.absent(field), field)
+            members.append(OwnershipMember(name: field.json ?? "", value: tree))
         }
     }
 
@@ -90,7 +74,7 @@ package struct MessageTree: OwnershipTree {
     private static func absent(_ field: FieldSchema) -> Content {
         guard field.label == .singular, !field.isPointer else { return .null }
         switch field.kind {
-        case .message(let schema) where schema.jsonForm == nil: return .empty(schema)
+        case .message(let schema) where !schema.hasJSONForm: return .empty(schema)
         case .message, .bytes: return .null
         case .bool: return .value(.bool(false))
         case .string: return .value(.string(""))
@@ -118,9 +102,10 @@ package struct MessageTree: OwnershipTree {
 
     package func member(_ name: String) -> MessageTree? {
         guard case .value(.message(let message)) = self.content, let field = message.schema.field(json: name) else {
-            return nil
+            return self.members.first { $0.name == name }?.value
         }
-        return MessageTree(message[field.number].map { .value($0) } ?? Self.absent(field), field)
+        if let value: Value = message[field.number] { return MessageTree(.value(value), field) }
+        return field.isLeftOut ? nil : MessageTree(Self.absent(field), field)
     }
 
     package func keyDefault(_ name: String) -> JSONValue? { self.rules.keyDefault(name) }

@@ -17,7 +17,8 @@ package protocol OwnershipSchema: Sendable {
 extension OwnershipSchema {
     /// Returns a value's structure. If the schema does not describe it, the value's own type decides.
     func structure(of value: JSONValue) -> FieldStructure {
-        guard case .free = self.structure else { return self.structure }
+        let structure = self.structure
+        guard case .free = structure else { return structure }
         switch value {
         case .object, .null: return .members
         case .bool, .integer, .double, .string, .array: return .whole(.any)

@@ -3,11 +3,11 @@ package import Documents
 /// A value with its schema, for the field ownership algorithms: a message, or JSON of any kind.
 package protocol OwnershipTree: Sendable {
     var structure: FieldStructure { get }
-    /// True if the value is absent or null.
-    var isNull: Bool { get }
     func isEqual(to other: Self) -> Bool
     /// The members of an object, sorted by the bytes of their names; empty for null.
     var members: [OwnershipMember<Self>] { get }
+    /// One of `members`.
+    func member(_ name: String) -> Self?
     /// The elements of a list; empty for null.
     var elements: [Self] { get }
     /// The scalar as JSON; nil if the value is not a scalar.
@@ -31,6 +31,7 @@ extension OwnershipTree {
     /// Returns the path element for each of this list's elements.
     /// - Returns: nil if an element has none, because it omits a key or is not an object.
     func steps(to elements: [Self]) -> [FieldPathElement]? {
+        guard !elements.isEmpty else { return [] }
         switch self.structure {
         case .set:
             let values = elements.compactMap(\.scalar)
@@ -56,9 +57,5 @@ extension OwnershipTree {
         }
         // An object may leave out some of its keys, but not all.
         return keys.count == names.count || (!keys.isEmpty && !element.members.isEmpty) ? keys : nil
-    }
-
-    func member(_ name: String) -> Self? {
-        self.members.first { $0.name == name }?.value
     }
 }

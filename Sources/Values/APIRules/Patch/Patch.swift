@@ -18,7 +18,7 @@ package enum Patch {
         guard case .object(let changes) = patch else { return patch }
         var result = original.object ?? JSONObject()
         result.remove(changes.keysOfNull)
-        for change in changes where change.value != .null {
+        for change in changes where !change.value.isNull {
             result[change.key] = Self.merge(change.value, into: result[change.key] ?? .null)
         }
         return .object(result)
@@ -62,5 +62,9 @@ package enum Patch {
 
 extension JSONObject {
     /// The keys with a null value, which a patch removes.
-    var keysOfNull: TextSet { TextSet(self.members.filter { $0.value == .null }.map(\.key)) }
+    var keysOfNull: TextSet {
+        var keys = TextSet()
+        for member in self.members where member.value.isNull { keys.insert(member.key) }
+        return keys
+    }
 }

@@ -22,7 +22,7 @@ enum PatchContext {
 
     /// True if the schema knows the member.
     func has(_ name: String) -> Bool {
-        if case .message(let schema) = self { schema.steps(to: name)?.isEmpty == false } else { true }
+        if case .message(let schema) = self { schema.member(json: name) != nil } else { true }
     }
 
     /// Looks a member up.
@@ -32,7 +32,7 @@ enum PatchContext {
         case .free: return Member(context: .free, strategies: [], mergeKey: nil)
         case .map(let schema): return Member(context: Self.value(schema), strategies: [], mergeKey: nil)
         case .message(let schema):
-            guard let field = schema.steps(to: name)?.last else {
+            guard let field = schema.member(json: name) else {
                 let message = "unable to find api field in struct \(schema.shortName) for the json field \"\(name)\""
                 throw StatusError(.unset, message)
             }
@@ -43,7 +43,7 @@ enum PatchContext {
 
     /// Messages with a JSON form of their own (amounts, raw JSON) have no fields to merge by.
     private static func value(_ schema: MessageSchema?) -> PatchContext {
-        guard let schema, schema.jsonForm == nil else { return .free }
+        guard let schema, !schema.hasJSONForm else { return .free }
         return .message(schema)
     }
 }

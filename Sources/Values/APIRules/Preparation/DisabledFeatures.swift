@@ -43,7 +43,7 @@ package enum DisabledFeatures {
         _ gates: FeatureGates = FeatureGates()
     ) {
         var features: Set<String> = []
-        Self.collect(from: object, &features)
+        Self.collect(from: object, except: old, &features)
         features = features.filter { !gates.has(named: $0) }
         guard !features.isEmpty else { return }
         var known: Set<String> = []
@@ -53,11 +53,14 @@ package enum DisabledFeatures {
     }
 
     /// Finds the features that an object makes use of.
-    private static func collect(from message: Message, _ features: inout Set<String>) {
+    /// - Parameter old: the parts that equal this object's are skipped, since their features stay in any case.
+    private static func collect(from message: Message, except old: Message? = nil, _ features: inout Set<String>) {
         guard let plan = Self.plans[message.schema] else { return }
-        for field in plan.fields where message[field.number] != nil { features.insert(field.feature) }
+        for field in plan.fields where message.has(field.number) { features.insert(field.feature) }
         for number in plan.children {
-            switch message[number] {
+            guard let value: Value = message[number] else { continue }
+            if let held: Value = old?[number], held == value { continue }
+            switch value {
             case .message(let inner): Self.collect(from: inner, &features)
             case .list(let values):
                 for case .message(let inner) in values { Self.collect(from: inner, &features) }

@@ -156,7 +156,8 @@ enum Check {
     }
 
     static func noBacksteps(_ value: String, _ path: FieldPath) -> [FieldError] {
-        value.split(separator: "/").contains("..") ? [.invalid(path, value, "must not contain '..'")] : []
+        value.contains("..") && value.split(separator: "/").contains("..")
+            ? [.invalid(path, value, "must not contain '..'")] : []
     }
 
     /// The permission bits of a file.

@@ -92,7 +92,9 @@ enum ObjectMetaRules {
 
     private static func managedFieldErrors(_ entries: [MetaV1.ManagedFieldsEntry], _ path: FieldPath) -> [FieldError] {
         entries.enumerated().compactMap { index, entry in
-            guard let fields = entry.fieldsV1, (try? JSONParser.parse(fields.raw))?.object == nil else { return nil }
+            guard let fields = entry.fieldsV1, !FieldsText.isCanonical(fields.raw),
+                (try? JSONParser.parse(fields.raw))?.object == nil
+            else { return nil }
             return .invalid(path.index(index).child("fieldsV1"), .raw("<raw>"), "must be a JSON object")
         }
     }
@@ -111,8 +113,9 @@ enum ObjectMetaRules {
     static func updateErrors(_ metadata: MetaV1.ObjectMeta, from old: MetaV1.ObjectMeta) -> [FieldError] {
         let path: FieldPath = "metadata"
         var errors: [FieldError] = []
-        let added = TextSet(metadata.finalizers).subtracting(old.finalizers).sorted()
-        if old.deletionTimestamp != nil, !added.isEmpty {
+        let added =
+            old.deletionTimestamp == nil ? [] : TextSet(metadata.finalizers).subtracting(old.finalizers).sorted()
+        if !added.isEmpty {
             let detail =
                 "no new finalizers can be added if the object is being deleted, found new finalizers "
                 + GoSyntax.list(added)

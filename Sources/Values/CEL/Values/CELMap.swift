@@ -9,6 +9,8 @@ package struct CELMap: Sendable {
 
     /// Creates a map with string keys, like a JSON object. A repeated key replaces the earlier entry.
     package init(_ entries: [(String, CELValue)]) {
+        self.keys.reserveCapacity(entries.count)
+        self.values.reserveCapacity(entries.count)
         for (key, value) in entries { self[key: .string(key)] = value }
     }
 

@@ -7,19 +7,36 @@ internal import Glibc
 extension String {
     /// True if both strings have the same UTF-8 bytes.
     @usableFromInline package static func == (left: String, right: String) -> Bool {
-        left.utf8.count == right.utf8.count && Self.order(left, right) == 0
+        if let one = left.shortWords, let other = right.shortWords { return one == other }
+        return left.utf8.count == right.utf8.count && Self.order(left, right) == 0
     }
 
     @inlinable package static func != (left: String, right: String) -> Bool { !(left == right) }
 
     /// Orders strings by their UTF-8 bytes, as Go does.
-    @usableFromInline package static func < (left: String, right: String) -> Bool { Self.order(left, right) < 0 }
+    @usableFromInline package static func < (left: String, right: String) -> Bool {
+        guard let one = left.shortWords, let other = right.shortWords else { return Self.order(left, right) < 0 }
+        return one.0 == other.0 ? one.1.bigEndian < other.1.bigEndian : one.0.bigEndian < other.0.bigEndian
+    }
 
     @inlinable package static func > (left: String, right: String) -> Bool { right < left }
     @inlinable package static func <= (left: String, right: String) -> Bool { !(right < left) }
     @inlinable package static func >= (left: String, right: String) -> Bool { !(left < right) }
 
-    private static func order(_ left: String, _ right: String) -> Int {
+    /// The two words of an ASCII string that is stored inline, as most names are: up to 15 bytes, zeros, and a last
+    /// byte of 0xE0 plus their count. Nil for other strings. `ShortStringTests` holds Swift to this layout.
+    @inlinable @inline(__always) package var shortWords: (UInt64, UInt64)? {
+        let words = unsafeBitCast(self, to: (UInt64, UInt64).self)
+        return words.1 >> 60 == 0xE ? words : nil
+    }
+
+    /// The same as `==`, but inlined, for loops that search by name.
+    @inlinable @inline(__always) package func isSame(as other: String) -> Bool {
+        guard let one = self.shortWords, let two = other.shortWords else { return self == other }
+        return one.0 == two.0 && one.1 == two.1
+    }
+
+    @inline(never) private static func order(_ left: String, _ right: String) -> Int {
         var (left, right) = (left, right)
         return left.withUTF8 { left in
             right.withUTF8 { right in

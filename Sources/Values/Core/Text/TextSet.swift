@@ -9,6 +9,11 @@ package struct TextSet: Hashable, Sendable {
 
     package init(_ elements: some Sequence<String>) { self.formUnion(elements) }
 
+    /// Other modules run the generic initializer unspecialized.
+    package init(_ elements: [String]) { self.formUnion(elements) }
+
+    package var isEmpty: Bool { self.storage.isEmpty }
+
     package func contains(_ element: String) -> Bool { self.storage.contains(TextKey(element)) }
 
     @discardableResult package mutating func insert(_ element: String) -> (inserted: Bool, memberAfterInsert: String) {

@@ -7,9 +7,14 @@
     @usableFromInline package struct Member: Hashable, Sendable {
         package var key: String
         package var value: JSONValue
+
+        package init(key: String, value: JSONValue) {
+            self.key = key
+            self.value = value
+        }
     }
 
-    private static let scanMax = 16
+    private static let scanMax = 32
 
     @usableFromInline package init() {}
 
@@ -17,6 +22,12 @@
     @inlinable package init(_ members: some Sequence<(String, JSONValue)>) {
         self.init()
         for (key, value) in members { self[key] = value }
+    }
+
+    /// - Parameter members: no two of them may have the same key.
+    package init(distinct members: [Member]) {
+        self.members = members
+        self.index()
     }
 
     /// The members of a dictionary, sorted by key.
@@ -47,6 +58,7 @@
             self.members[place].value = value
             return
         }
+        if self.members.isEmpty { self.members.reserveCapacity(4) }
         self.members.append(Member(key: key, value: value))
         if self.places != nil { self.places?[key] = self.members.count - 1 } else { self.index() }
     }
@@ -60,17 +72,27 @@
     }
 
     /// The members, sorted by the bytes of their keys.
-    var membersByName: [Member] {
-        let pairs = zip(self.members, self.members.dropFirst())
+    package var membersByName: [Member] {
         // Objects from the store are usually sorted already.
-        guard !pairs.allSatisfy({ $0.key < $1.key }) else { return self.members }
-        return self.members.sorted { $0.key < $1.key }
+        self.isSorted ? self.members : self.members.sorted { $0.key < $1.key }
+    }
+
+    var isSorted: Bool {
+        self.members.indices.dropFirst().allSatisfy { self.members[$0 - 1].key < self.members[$0].key }
+    }
+
+    /// True if one object is an unchanged copy of the other.
+    package func sharesStorage(with other: JSONObject) -> Bool {
+        self.members.withUnsafeBufferPointer { own in
+            other.members.withUnsafeBufferPointer { $0.baseAddress == own.baseAddress }
+        }
     }
 
     /// The index of a member.
     func place(of key: String) -> Int? {
         if let places = self.places { return places[key] }
-        return self.members.firstIndex { $0.key == key }
+        for index in self.members.indices where self.members[index].key.isSame(as: key) { return index }
+        return nil
     }
 
     private mutating func index() {
@@ -81,11 +103,14 @@
 
 extension JSONObject: Hashable {
     @usableFromInline package static func == (left: JSONObject, right: JSONObject) -> Bool {
-        left.count == right.count && left.members.allSatisfy { right[$0.key] == $0.value }
+        guard left.count == right.count else { return false }
+        // Arrays that share their storage are equal at once.
+        let hasSameOrder = left.members.indices.allSatisfy { left.members[$0].key.isSame(as: right.members[$0].key) }
+        return hasSameOrder ? left.members == right.members : left.members.allSatisfy { right[$0.key] == $0.value }
     }
 
     @usableFromInline package func hash(into hasher: inout Hasher) {
-        for member in self.members.sorted(by: { $0.key < $1.key }) { hasher.combine(member) }
+        for member in self.membersByName { hasher.combine(member) }
     }
 }
 

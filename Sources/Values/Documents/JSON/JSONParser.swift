@@ -11,12 +11,14 @@ package struct JSONParser {
     private static let shownKeyMax = 1024
 
     /// The paths of the first keys that occur twice in one object: `spec.containers[0].name`.
-    package private(set) var duplicates: [String] = []
+    package var duplicates: [String] { self.duplicatePaths.map(Self.text) }
+    /// Each path is innermost first, and grows as the parser leaves the values around it.
+    private var duplicatePaths: [[PathElement]] = []
 
     private let bytes: [UInt8]
     /// The read offset; after an error, the offset of the error.
     package private(set) var position = 0
-    private var path: [PathElement] = []
+    private var depth = 0
 
     private enum PathElement {
         case key(String)
@@ -69,6 +71,7 @@ package struct JSONParser {
 
     private mutating func object() throws(JSONError) -> JSONValue {
         try self.enter()
+        defer { self.depth -= 1 }
         self.position += 1
         var object = JSONObject()
         self.skipSpace()
@@ -82,11 +85,10 @@ package struct JSONParser {
             let key = try self.string()
             self.skipSpace()
             guard self.take(":") else { throw try self.orEnded("after object key") }
-            self.path.append(.key(key))
-            let place = object.place(of: key)
-            if place != nil, self.duplicates.count < Self.duplicatesMax { self.duplicates.append(self.pathText) }
+            let (place, known) = (object.place(of: key), self.duplicatePaths.count)
+            if place != nil, known < Self.duplicatesMax { self.duplicatePaths.append([]) }
             object.set(try self.value(), key, at: place)
-            self.path.removeLast()
+            for index in known..<self.duplicatePaths.count { self.duplicatePaths[index].append(.key(key)) }
             self.skipSpace()
             if self.take(",") { continue }
             if self.take("}") { return .object(object) }
@@ -96,14 +98,15 @@ package struct JSONParser {
 
     private mutating func array() throws(JSONError) -> JSONValue {
         try self.enter()
+        defer { self.depth -= 1 }
         self.position += 1
         var elements: [JSONValue] = []
         self.skipSpace()
         if self.take("]") { return .array(elements) }
         while true {
-            self.path.append(.index(elements.count))
+            let (place, known) = (elements.count, self.duplicatePaths.count)
             elements.append(try self.value())
-            self.path.removeLast()
+            for index in known..<self.duplicatePaths.count { self.duplicatePaths[index].append(.index(place)) }
             self.skipSpace()
             if self.take(",") { continue }
             if self.take("]") { return .array(elements) }
@@ -111,8 +114,9 @@ package struct JSONParser {
         }
     }
 
-    private func enter() throws(JSONError) {
-        guard self.path.count < Self.depthMax else { throw JSONError(code: .tooDeep, message: "exceeded max depth") }
+    private mutating func enter() throws(JSONError) {
+        guard self.depth < Self.depthMax else { throw JSONError(code: .tooDeep, message: "exceeded max depth") }
+        self.depth += 1
     }
 
     private mutating func literal(_ text: StaticString, _ value: JSONValue) throws(JSONError) -> JSONValue {
@@ -141,7 +145,7 @@ package struct JSONParser {
             if !self.take("+") { _ = self.take("-") }
             try self.digits("in exponent of numeric literal")
         }
-        let text = String(decoding: self.bytes[start..<self.position], as: UTF8.self)
+        let text = self.text(from: start)
         if isInteger, let integer = Int64(text) { return .integer(integer) }
         guard let double = Double(text), double.isFinite else {
             throw JSONError(code: .type, message: "json: cannot unmarshal number \(text) into Go value of type float64")
@@ -158,14 +162,22 @@ package struct JSONParser {
     private mutating func string() throws(JSONError) -> String {
         self.position += 1
         let start = self.position
-        while let byte = self.peek(), byte != UInt8(ascii: "\""), byte != UInt8(ascii: "\\"), byte >= 0x20 {
-            self.position += 1
+        self.position = self.bytes.withUnsafeBufferPointer { bytes in
+            var end = start
+            while end < bytes.count, bytes[end] != UInt8(ascii: "\""), bytes[end] != UInt8(ascii: "\\"),
+                bytes[end] >= 0x20
+            {
+                end += 1
+            }
+            return end
         }
         if self.peek() == UInt8(ascii: "\"") {
             defer { self.position += 1 }
-            return String(decoding: self.bytes[start..<self.position], as: UTF8.self)
+            return self.text(from: start)
         }
-        var out = [UInt8](self.bytes[start..<self.position])
+        var out: [UInt8] = []
+        out.reserveCapacity(self.position - start + 64)
+        out += self.bytes[start..<self.position]
         while let byte = self.peek() {
             switch byte {
             case UInt8(ascii: "\""):
@@ -234,6 +246,12 @@ package struct JSONParser {
 
     // MARK: Bytes
 
+    private func text(from start: Int) -> String {
+        self.bytes.withUnsafeBufferPointer {
+            String(decoding: UnsafeBufferPointer(rebasing: $0[start..<self.position]), as: UTF8.self)
+        }
+    }
+
     private func peek() -> UInt8? {
         self.position < self.bytes.count ? self.bytes[self.position] : nil
     }
@@ -276,9 +294,9 @@ package struct JSONParser {
         return JSONError(code: .syntax, message: "invalid character \(character) \(place)")
     }
 
-    private var pathText: String {
+    private static func text(of path: [PathElement]) -> String {
         var text = ""
-        for element in self.path {
+        for element in path.reversed() {
             switch element {
             case .key(let key): text += "\(text.isEmpty ? "" : ".")\(key.prefix(Self.shownKeyMax))"
             case .index(let index): text += "[\(index)]"

@@ -11,6 +11,18 @@
 }
 
 extension JSONValue {
+    @inlinable package var isNull: Bool {
+        if case .null = self { true } else { false }
+    }
+
+    /// True for an array or an object.
+    @inlinable package var isContainer: Bool {
+        switch self {
+        case .array, .object: true
+        case .null, .bool, .integer, .double, .string: false
+        }
+    }
+
     @inlinable package var object: JSONObject? {
         guard case .object(let object) = self else { return nil }
         return object
@@ -69,16 +81,38 @@ extension JSONValue: ExpressibleByStringLiteral, ExpressibleByIntegerLiteral, Ex
 
 extension JSONValue {
     /// The value with the members of all objects in the order of their names, as Go writes maps.
-    package var sorted: JSONValue {
+    package var sorted: JSONValue { self.reordered ?? self }
+
+    /// The sorted value; nil if this one is sorted.
+    private var reordered: JSONValue? {
+        let inner = self.replacingChildren { _, _, child in child.reordered }
+        guard case .object(let object) = inner ?? self, !object.isSorted else { return inner }
+        return .some(.object(JSONObject(distinct: object.membersByName)))
+    }
+
+    /// Returns the value with those arrays and objects in it replaced for which `replacement` returns another. It is
+    /// given the index of each, and its key if it is a member.
+    /// - Returns: nil if nothing was replaced, in which case nothing was copied either.
+    package func replacingChildren(_ replacement: (Int, String?, JSONValue) -> JSONValue?) -> JSONValue? {
+        var isChanged = false
         switch self {
-        case .null, .bool, .integer, .double, .string: self
-        case .array(let elements): .array(elements.map(\.sorted))
-        case .object(let object):
-            .object(
-                JSONObject(
-                    object.membersByName.map { ($0.key, $0.value.sorted) }
-                )
-            )
+        case .array(var elements):
+            for index in elements.indices where elements[index].isContainer {
+                guard let new = replacement(index, nil, elements[index]) else { continue }
+                elements[index] = new
+                isChanged = true
+            }
+            if isChanged { return .some(.array(elements)) }
+        case .object(var object):
+            for index in object.members.indices where object.members[index].value.isContainer {
+                let member = object.members[index]
+                guard let new = replacement(index, member.key, member.value) else { continue }
+                object.set(new, member.key, at: index)
+                isChanged = true
+            }
+            if isChanged { return .some(.object(object)) }
+        case .null, .bool, .integer, .double, .string: break
         }
+        return .none
     }
 }

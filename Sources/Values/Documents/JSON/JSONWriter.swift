@@ -9,6 +9,7 @@
     }
 
     @inlinable package mutating func raw(_ text: StaticString) {
+        guard text.utf8CodeUnitCount != 1 else { return self.bytes.append(text.utf8Start.pointee) }
         self.bytes.append(contentsOf: UnsafeBufferPointer(start: text.utf8Start, count: text.utf8CodeUnitCount))
     }
 
@@ -52,6 +53,10 @@
         self.bytes.appendJSON(text: text)
     }
 
+    package mutating func string(utf8: UnsafeBufferPointer<UInt8>) {
+        self.bytes.appendJSON(utf8: utf8)
+    }
+
     /// A number in Go's form: plain between 1e-6 and 1e21, with a two-digit exponent beyond.
     package mutating func number(_ double: Double) {
         guard double.isFinite else { return self.raw("null" as StaticString) }
@@ -91,14 +96,14 @@
 extension JSONValue {
     /// The value as compact JSON text.
     package var encoded: [UInt8] {
-        var writer = JSONWriter()
+        var writer = JSONWriter(reserving: 56)
         writer.value(self)
         return writer.bytes
     }
 
     /// The value as compact JSON text, the members of all objects by name, as Go writes maps.
     package var encodedByName: [UInt8] {
-        var writer = JSONWriter()
+        var writer = JSONWriter(reserving: 56)
         writer.value(self, isSorted: true)
         return writer.bytes
     }

@@ -22,13 +22,16 @@ package enum JSONForm: String, Sendable {
 
     /// Returns a message type's form; nil if it is encoded as an ordinary object.
     package init?(_ schema: MessageSchema) {
-        guard let form = schema.jsonForm else { return nil }
-        self.init(rawValue: form)
+        guard schema.hasJSONForm, let form = Self.byTableIndex[schema.tableIndex] else { return nil }
+        self = form
     }
+
+    private static let byTableIndex = MessageSchema.all.map { $0.jsonForm.flatMap(JSONForm.init(rawValue:)) }
 
     /// The number of the field that holds the raw JSON.
     static func rawField(of schema: MessageSchema) -> Int {
-        schema.fields.first { $0.kind == .bytes }?.number ?? 1
+        for field in schema.fields where field.kind == .bytes { return field.number }
+        return 1
     }
 }
 

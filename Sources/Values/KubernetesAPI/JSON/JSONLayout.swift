@@ -99,7 +99,7 @@ final class JSONLayout: Sendable {
                         name: start..<text.count,
                         isInline: field.isInline && field.message != nil,
                         isPointer: field.isPointer,
-                        isLeftOut: MessageJSONEncoder.isLeftOut(field),
+                        isLeftOut: field.isLeftOut,
                         isItems: schema.metadata == "list" && field.json == "items",
                         isTyped: MessageJSONEncoder.isTyped(field, in: schema)
                     )

@@ -7,9 +7,25 @@ package import Wire
 package struct MessageJSONDecoder {
     /// The paths of names that the schema does not have: `spec.template.spec.containers[0].foo`.
     package private(set) var unknownFields: [String] = []
-    private var path: [String] = []
+    private var path: [Step] = []
+
+    private enum Step {
+        case field(String)
+        case key(String)
+        case index(Int)
+    }
+
+    private var pathText: String {
+        self.path.enumerated().map { place, step in
+            switch step {
+            case .field(let name), .key(let name): place == 0 ? name : "." + name
+            case .index(let index): "[\(index)]"
+            }
+        }.joined()
+    }
+
     /// The current path with field names only, as Go's error messages show it.
-    private var names: [String] = []
+    private var names: [String] { self.path.compactMap { if case .field(let name) = $0 { name } else { nil } } }
 
     package init() {}
 
@@ -28,22 +44,20 @@ package struct MessageJSONDecoder {
             throw self.mismatch(value, type: Self.goName(schema), owner: owner)
         }
         var message = Message(schema)
+        message.reserveCapacity(object.count)
         for member in object {
             let isTypeMeta = schema.isKind && (member.key == "kind" || member.key == "apiVersion")
             if isTypeMeta, self.path.isEmpty { continue }
-            let mark = self.path.count
-            self.path.append(self.path.isEmpty ? member.key : "." + member.key)
-            self.names.append(member.key)
+            self.path.append(.field(member.key))
             if isTypeMeta {
                 // A nested object may carry `apiVersion` and `kind`, but its field already determines its type.
-                guard member.value == .null || member.value.string != nil else {
+                guard member.value.isNull || member.value.string != nil else {
                     throw self.mismatch(member.value, type: "string", owner: schema)
                 }
             } else if try !self.member(member.value, member.key, into: &message) {
-                self.unknownFields.append(self.path.joined())
+                self.unknownFields.append(self.pathText)
             }
-            self.path.removeLast(self.path.count - mark)
-            self.names.removeLast()
+            self.path.removeLast()
         }
         return message
     }
@@ -55,7 +69,7 @@ package struct MessageJSONDecoder {
         into message: inout Message
     ) throws(JSONError) -> Bool {
         if let field = message.schema.field(json: name) {
-            guard value != .null else { return true }
+            guard !value.isNull else { return true }
             guard let decoded = try self.field(value, field, owner: message.schema) else { return true }
             message[field.number] = decoded
             return true
@@ -88,9 +102,9 @@ package struct MessageJSONDecoder {
             var values: [Value] = []
             values.reserveCapacity(elements.count)
             for (index, element) in elements.enumerated() {
-                self.path.append("[\(index)]")
+                self.path.append(.index(index))
                 values.append(
-                    element == .null ? Self.zero(kind) : try self.scalar(element, of: field, kind: kind, owner: owner)
+                    element.isNull ? Self.zero(kind) : try self.scalar(element, of: field, kind: kind, owner: owner)
                 )
                 self.path.removeLast()
             }
@@ -101,10 +115,10 @@ package struct MessageJSONDecoder {
             }
             var values: TextMap<Value> = [:]
             for member in object {
-                self.path.append("." + member.key)
-                guard !member.key.utf8.contains(0) else { throw self.misplacedNUL }
+                self.path.append(.key(member.key))
+                guard !Self.hasNUL(member.key) else { throw self.misplacedNUL }
                 values[member.key] =
-                    member.value == .null
+                    member.value.isNull
                     ? Self.zero(kind) : try self.scalar(member.value, of: field, kind: kind, owner: owner)
                 self.path.removeLast()
             }
@@ -122,7 +136,7 @@ package struct MessageJSONDecoder {
         case (.message(let schema), _): return .message(try self.message(value, schema, owner: owner))
         case (.bool, .bool(let bool)): return .bool(bool)
         case (.string, .string(let text)):
-            guard !text.utf8.contains(0) || field.allowsNUL else { throw self.misplacedNUL }
+            guard !Self.hasNUL(text) || field.allowsNUL else { throw self.misplacedNUL }
             return .string(text)
         case (.bytes, .string(let text)):
             let (bytes, offset) = Base64.decode(text)
@@ -142,8 +156,13 @@ package struct MessageJSONDecoder {
         }
     }
 
+    private static func hasNUL(_ text: String) -> Bool {
+        var text = text
+        return text.withUTF8 { $0.contains(0) }
+    }
+
     private var misplacedNUL: JSONError {
-        JSONError(code: .type, message: "\(self.path.joined()): a string must not contain the character NUL")
+        JSONError(code: .type, message: "\(self.pathText): a string must not contain the character NUL")
     }
 
     // MARK: Messages with a form of their own
@@ -216,13 +235,11 @@ package struct MessageJSONDecoder {
                 }
                 message[member.key == "kind" ? 4 : 3] = .string(text)
             case "metadata":
-                guard member.value != .null else { continue }
-                self.path.append("metadata")
-                self.names.append("metadata")
+                guard !member.value.isNull else { continue }
+                self.path.append(.field("metadata"))
                 let metadata = try self.message(member.value, MetaV1.ObjectMeta.schema, owner: message.schema)
                 message[1] = .message(metadata)
                 self.path.removeLast()
-                self.names.removeLast()
             default: members[member.key] = .bytes(member.value.encodedByName)
             }
         }

@@ -5,6 +5,8 @@ package import Wire
 /// Writes messages as the JSON that Kubernetes' Go types give, key order and omission included.
 package struct MessageJSONEncoder {
     package private(set) var writer: JSONWriter
+    /// True while members are written by name, as in the metadata of a custom resource.
+    private var isSorted = false
 
     package init(reserving capacity: Int = 0) {
         self.writer = JSONWriter(reserving: capacity)
@@ -33,35 +35,70 @@ package struct MessageJSONEncoder {
     }
 
     private mutating func fields(of message: Message, _ isFirst: inout Bool) {
-        for field in message.schema.fieldsInJSONOrder {
-            let value = message[field.number]
-            if field.isInline, let schema = field.message {
-                if case .message(let inner) = value {
-                    self.fields(of: inner, &isFirst)
+        let schema = message.schema
+        guard self.isSorted else { return message.forEachMember { self.member($0, $1, of: schema, &isFirst) } }
+        var members: [(field: FieldSchema, value: Value?)] = []
+        members.reserveCapacity(8)
+        message.forEachMember { members.append(($0, $1)) }
+        members.sort { $0.field.jsonBytes.lexicographicallyPrecedes($1.field.jsonBytes) }
+        for (field, value) in members { self.member(field, value, of: schema, &isFirst) }
+    }
+
+    private mutating func member(_ field: FieldSchema, _ value: Value?, of schema: MessageSchema, _ isFirst: inout Bool)
+    {
+        if !isFirst { self.writer.raw("," as StaticString) }
+        isFirst = false
+        self.writer.string(utf8: field.jsonBytes)
+        self.writer.raw(":" as StaticString)
+        guard let value else { return self.absent(field, in: schema) }
+        self.field(value, withTypeMeta: Self.isTyped(field, in: schema))
+    }
+
+    /// The value that parsing a message's text would give. Only its rare parts are in fact written and parsed.
+    static func value(_ message: Message, withTypeMeta: Bool) -> JSONValue {
+        let schema = message.schema
+        guard !schema.hasJSONForm else { return Self.parsed { $0.message(message, withTypeMeta: withTypeMeta) } }
+        var members: [JSONObject.Member] = []
+        members.reserveCapacity(message.setFields.count + 2)
+        if withTypeMeta, schema.isKind {
+            members.append(JSONObject.Member(key: "kind", value: .string(schema.shortName)))
+            members.append(JSONObject.Member(key: "apiVersion", value: .string(schema.apiVersion)))
+        }
+        message.forEachMember { field, value in
+            let json =
+                if let value {
+                    Self.value(value, withTypeMeta: Self.isTyped(field, in: schema))
                 } else {
-                    self.fields(of: Message(schema), &isFirst)
+                    Self.parsed { $0.absent(field, in: schema) }
                 }
-                continue
+            members.append(JSONObject.Member(key: String(decoding: field.jsonBytes, as: UTF8.self), value: json))
+        }
+        return .object(JSONObject(distinct: members))
+    }
+
+    private static func value(_ value: Value, withTypeMeta: Bool) -> JSONValue {
+        switch value {
+        case .bool(let bool): return .bool(bool)
+        case .int(let int): return .integer(int)
+        case .string(let text): return .string(text)
+        case .bytes(let bytes): return .string(Base64.encode(bytes))
+        case .uint, .double: return Self.parsed { $0.field(value) }
+        case .message(let message): return Self.value(message, withTypeMeta: withTypeMeta)
+        case .list(let values): return .array(values.map { Self.value($0, withTypeMeta: withTypeMeta) })
+        case .map(let values):
+            var members = values.map {
+                JSONObject.Member(key: $0.key, value: Self.value($0.value, withTypeMeta: false))
             }
-            guard let name = field.json else { continue }
-            if value == nil, Self.isLeftOut(field) { continue }
-            if !isFirst { self.writer.raw("," as StaticString) }
-            isFirst = false
-            self.writer.string(name)
-            self.writer.raw(":" as StaticString)
-            if let value {
-                self.field(value, field.kind, withTypeMeta: Self.isTyped(field, in: message.schema))
-            } else {
-                self.absent(field, in: message.schema)
-            }
+            members.sort { $0.key < $1.key }
+            return .object(JSONObject(distinct: members))
         }
     }
 
-    /// True if the field is omitted when unset (`omitempty`). Go omits a non-pointer struct only with `omitzero`.
-    package static func isLeftOut(_ field: FieldSchema) -> Bool {
-        guard field.isOmittedWhenEmpty else { return false }
-        if field.label == .singular, !field.isPointer, case .message = field.kind { return field.omitsZero }
-        return true
+    private static func parsed(_ write: (inout Self) -> Void) -> JSONValue {
+        var encoder = Self(reserving: 56)
+        write(&encoder)
+        // Only raw JSON can be invalid, and validation refuses that.
+        return (try? JSONParser.parse(encoder.writer.bytes)) ?? .null
     }
 
     /// True if the objects in a field carry `apiVersion` and `kind`. The API server adds them only to volume claim
@@ -86,7 +123,7 @@ package struct MessageJSONEncoder {
         }
     }
 
-    private mutating func field(_ value: Value, _ kind: FieldSchema.Kind, withTypeMeta: Bool = false) {
+    private mutating func field(_ value: Value, withTypeMeta: Bool = false) {
         switch value {
         case .bool(let bool): self.writer.raw(bool ? "true" : "false" as StaticString)
         case .int(let int): self.writer.raw(String(int))
@@ -99,17 +136,16 @@ package struct MessageJSONEncoder {
             self.writer.raw("[" as StaticString)
             for (index, value) in values.enumerated() {
                 if index > 0 { self.writer.raw("," as StaticString) }
-                self.field(value, kind, withTypeMeta: withTypeMeta)
+                self.field(value, withTypeMeta: withTypeMeta)
             }
             self.writer.raw("]" as StaticString)
         case .map(let values):
             self.writer.raw("{" as StaticString)
-            let keys = values.keys.sorted()
-            for (index, key) in keys.enumerated() {
+            for (index, entry) in values.sorted(by: { $0.key < $1.key }).enumerated() {
                 if index > 0 { self.writer.raw("," as StaticString) }
-                self.writer.string(key)
+                self.writer.string(entry.key)
                 self.writer.raw(":" as StaticString)
-                if let value = values[key] { self.field(value, kind) }
+                self.field(entry.value)
             }
             self.writer.raw("}" as StaticString)
         }
@@ -118,13 +154,16 @@ package struct MessageJSONEncoder {
     private mutating func form(_ form: JSONForm, _ message: Message) {
         switch form {
         case .strings:
-            if case .list = message[1] { self.field(message[1] ?? .list([]), .string) } else { self.null() }
+            if case .list = message[1] { self.field(message[1] ?? .list([])) } else { self.null() }
         case .emptyObject, .notInJSON: self.writer.raw("{}" as StaticString)
         case .rawValue, .rawObject:
             guard case .bytes(let raw) = message[JSONForm.rawField(of: message.schema)], !raw.isEmpty else {
                 return self.null()
             }
-            self.writer.raw(raw)
+            guard self.isSorted, !FieldsText.isCanonical(raw), let value = try? JSONParser.parse(raw) else {
+                return self.writer.raw(raw)
+            }
+            self.writer.value(value, isSorted: true)
         case .objectOrArray: self.either(message[2] ?? message[1])
         case .objectOrStrings: self.either(message[2] ?? message[1])
         case .objectOrBool: self.either(message[2] ?? message[1] ?? .bool(false))
@@ -169,22 +208,24 @@ package struct MessageJSONEncoder {
 
     /// Writes a custom resource with its members sorted by name, as Go writes maps.
     private mutating func unstructured(_ object: Unstructured.Object) {
-        var members = object.encodedMembers
-        members["apiVersion"] = JSONValue.string(object.apiVersion).encoded
-        members["kind"] = JSONValue.string(object.kind).encoded
-        members["metadata"] = object.metadata.underlying.jsonValue.encodedByName
-        for (index, name) in members.keys.sorted().enumerated() {
+        var members = object.memberTexts
+        members["apiVersion"] = .string(object.apiVersion)
+        members["kind"] = .string(object.kind)
+        members["metadata"] = .message(object.metadata.underlying)
+        self.isSorted = true
+        defer { self.isSorted = false }
+        for (index, (name, value)) in members.sorted(by: { $0.key < $1.key }).enumerated() {
             self.writer.raw(index == 0 ? "{" : "," as StaticString)
             self.writer.string(name)
             self.writer.raw(":" as StaticString)
-            self.writer.raw(members[name] ?? [])
+            if case .bytes(let text) = value { self.writer.raw(text) } else { self.field(value) }
         }
         self.writer.raw("}" as StaticString)
     }
 
     private mutating func either(_ value: Value?) {
         guard let value else { return self.null() }
-        self.field(value, .string)
+        self.field(value)
     }
 
     private mutating func null() {

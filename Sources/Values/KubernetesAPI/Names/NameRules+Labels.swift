@@ -3,6 +3,7 @@ extension NameRules {
     /// Validates a qualified name (the key of a label, annotation, taint or resource): a name with an optional DNS
     /// subdomain and slash before it.
     package static func qualifiedName(_ value: String) -> [String] {
+        if value.utf8.count <= Self.labelMax, Self.isQualifiedPart(value.utf8) { return [] }
         var errors: [String] = []
         let parts = value.split(separator: "/", omittingEmptySubsequences: false)
         switch parts.count {

@@ -55,6 +55,7 @@
     /// Validates a segment of a URL path, as used for the names of RBAC objects.
     package static func pathSegment(_ value: String) -> [String] {
         if value == "." || value == ".." { return ["may not be '\(value)'"] }
+        guard value.utf8.contains(where: { $0 == UInt8(ascii: "/") || $0 == UInt8(ascii: "%") }) else { return [] }
         return ["/", "%"].filter(value.contains).map { "may not contain '\($0)'" }
     }
 
@@ -70,7 +71,14 @@
     }
 
     static func isDNSSubdomain(_ value: some StringProtocol) -> Bool {
-        value.utf8.split(separator: UInt8(ascii: "."), omittingEmptySubsequences: false).allSatisfy(Self.isDNSLabel)
+        let (dot, hyphen) = (UInt8(ascii: "."), UInt8(ascii: "-"))
+        var last = dot
+        for byte in value.utf8 {
+            let isJoint = byte == dot ? Self.isLowerAlphanumeric(last) : byte == hyphen && last != dot
+            guard isJoint || Self.isLowerAlphanumeric(byte) else { return false }
+            last = byte
+        }
+        return Self.isLowerAlphanumeric(last)
     }
 
     @inlinable static func isLowerLetter(_ byte: UInt8) -> Bool {

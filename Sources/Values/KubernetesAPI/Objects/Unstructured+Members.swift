@@ -5,11 +5,13 @@ extension Unstructured.Object {
     /// The members other than `apiVersion`, `kind` and `metadata`, as JSON text. Unlike `members`, it keeps canonically
     /// equivalent names apart.
     package var encodedMembers: TextMap<[UInt8]> {
-        get {
-            guard case .map(let members)? = self.underlying[2] as Value? else { return [:] }
-            return members.mapValues { [UInt8]($0) ?? [] }
-        }
+        get { self.memberTexts.mapValues { [UInt8]($0) ?? [] } }
         set { self.underlying[2] = newValue.isEmpty ? nil : Value.map(newValue.mapValues { .bytes($0) }) }
+    }
+
+    var memberTexts: TextMap<Value> {
+        guard case .map(let members)? = self.underlying[2] as Value? else { return [:] }
+        return members
     }
 
     /// A member of the object beside `apiVersion`, `kind` and `metadata`; setting nil removes it.
@@ -40,28 +42,30 @@ extension Unstructured.Object {
     }
 
     /// The whole object.
-    package var json: JSONValue {
+    package var json: JSONValue { self.json { _, text in try? JSONParser.parse(text) } }
+
+    /// The object with the members that `value` makes of their names and texts. It returns nil to leave one out.
+    package func json(members value: (String, [UInt8]) -> JSONValue?) -> JSONValue {
         var json = JSONObject()
         json["apiVersion"] = .string(self.apiVersion)
         json["kind"] = .string(self.kind)
         json["metadata"] = self.metadataJSON
-        for (name, text) in self.encodedMembers { json[name] = try? JSONParser.parse(text) }
+        for case (let name, .bytes(let text)) in self.memberTexts { json[name] = value(name, text) }
         return JSONValue.object(json).sorted
     }
 
-    private var metadataJSON: JSONValue {
-        // Parsing cannot fail, because the JSON was just encoded.
-        (try? JSONParser.parse(MessageJSONEncoder.encode(self.metadata.underlying))) ?? .object([:])
-    }
+    private var metadataJSON: JSONValue { self.metadata.underlying.jsonValue }
 }
 
 extension Message {
     /// The message as a custom resource object; nil if it has any other type.
-    package var unstructured: Unstructured.Object? { Unstructured.Object(.message(self)) }
+    package var unstructured: Unstructured.Object? {
+        self.schema == Unstructured.Object.schema ? Unstructured.Object(underlying: self) : nil
+    }
 
     /// The object as JSON, for code that works on any kind.
     package var jsonValue: JSONValue {
         if let object = self.unstructured { return object.json }
-        return (try? JSONParser.parse(MessageJSONEncoder.encode(self))) ?? .null
+        return MessageJSONEncoder.value(self, withTypeMeta: true)
     }
 }

@@ -8,6 +8,10 @@ extension Quantity {
 
     /// Parses a quantity as written in manifests. As in Kubernetes, a value above 2^63 - 1 is capped there.
     package init(_ text: String) throws(QuantityError) {
+        if let usual = Self.usual(text) {
+            self = usual
+            return
+        }
         let unsigned = text.hasPrefix("-") || text.hasPrefix("+") ? text.utf8.dropFirst() : text.utf8[...]
         let whole = unsigned.prefix(while: NameRules.isDigit)
         var rest = unsigned[whole.endIndex...]
@@ -28,6 +32,23 @@ extension Quantity {
         amount = Quantity(mantissa: overflow ? .max : product, exponent: amount.exponent, format: format)
         if amount.value == .max { amount = Quantity(.max, format: format) }
         self = text.hasPrefix("-") ? -amount : amount
+    }
+
+    /// Parses what nearly all quantities are: a few digits with a small suffix, which can exceed no limit.
+    private static func usual(_ text: String) -> Quantity? {
+        var text = text
+        return text.withUTF8 { bytes in
+            let digits = bytes.prefix(while: NameRules.isDigit)
+            guard (1...9).contains(digits.count), bytes.count <= digits.count + 2 else { return nil }
+            let number = digits.reduce(Int64(0)) { $0 * 10 + Int64($1 - UInt8(ascii: "0")) }
+            switch String(decoding: UnsafeBufferPointer(rebasing: bytes[digits.count...]), as: UTF8.self) {
+            case "": return Quantity(number)
+            case "m": return Quantity(milli: number)
+            case "Mi": return Quantity(number << 20, format: .binarySI)
+            case "Gi": return Quantity(number << 30, format: .binarySI)
+            default: return nil
+            }
+        }
     }
 
     /// A suffix's multiplier: a power of two and a power of ten.
@@ -72,7 +93,7 @@ extension Quantity: CustomStringConvertible {
         }
         let index = exponent / 3 + 3
         guard Self.decimalSuffixes.indices.contains(index) else { return "\(mantissa)e\(exponent)" }
-        return "\(mantissa)\(Self.decimalSuffixes[index])"
+        return (Int64(exactly: mantissa)?.description ?? mantissa.description) + Self.decimalSuffixes[index]
     }
 
     /// The text with a binary suffix; nil for values below 1024 and for fractions, which such suffixes cannot express.

@@ -8,6 +8,10 @@ package struct MessagePath: Hashable, Sendable {
     /// - Parameter json: the JSON names, separated by dots.
     /// - Returns: nil if the schema has no such field, or if the path goes through a list or a map.
     package init?(_ schema: MessageSchema, _ json: String) {
+        if let field = schema.field(json: json) {
+            self.numbers = [field.number]
+            return
+        }
         var numbers: [Int] = []
         var schema: MessageSchema? = schema
         for name in json.split(separator: ".") {

@@ -31,7 +31,8 @@ struct FieldTracking {
             return
         }
         let isSentAnew = self.call.subresource.isEmpty && sent != known
-        let managers = (isSentAnew ? self.sent(sent) : nil) ?? (try? FieldManagers(known)) ?? FieldManagers()
+        let managers =
+            (isSentAnew ? self.sent(sent) : nil) ?? (try? FieldManagers(known, areStored: true)) ?? FieldManagers()
         var old = old
         old.objectMeta.managedFields = []
         object.objectMeta.managedFields = []
@@ -82,6 +83,9 @@ struct FieldTracking {
             // This converts as if there were no webhook, so fields that one renames are not tracked.
             custom.apiVersion = apiVersion
             return custom.underlying
+        }
+        if apiVersion == self.apiVersion, object.schema == self.call.definition.schema {
+            return self.call.served(object)
         }
         let kind = GroupVersionKind(apiVersion: apiVersion, kind: object.schema.shortName)
         guard let schema = ResourceRegistry.schema(of: kind) else { return nil }

@@ -51,6 +51,25 @@ struct ObjectPatch: Sendable {
 
     /// Applies the patch to `current`. The result's name and namespace must match the path.
     func apply(to current: Message, _ call: ResourceCall) throws -> RequestBody.Decoded {
+        var decoded = try self.patchedInScope(current, call) ?? self.patched(current, call)
+        try call.placeAtPath(&decoded.object)
+        if decoded.object.objectMeta.resourceVersion.isEmpty {
+            decoded.object.objectMeta.resourceVersion = current.objectMeta.resourceVersion
+        }
+        return decoded
+    }
+
+    /// Patches only the fields that the patch names. Nil if that fails, because errors quote the whole object.
+    private func patchedInScope(_ current: Message, _ call: ResourceCall) -> RequestBody.Decoded? {
+        // A patch gives all of a custom resource the defaults of its version, which the stored one may lack.
+        guard self.type != Self.json, self.definition?.custom == nil || call.subresource == "status",
+            let scope = PatchScope(self.document), var decoded = try? self.patched(scope.part(of: current), call)
+        else { return nil }
+        scope.restore(&decoded.object, from: current)
+        return decoded
+    }
+
+    private func patched(_ current: Message, _ call: ResourceCall) throws -> RequestBody.Decoded {
         let original = current.jsonValue
         let patched: JSONValue
         switch self.type {
@@ -63,12 +82,7 @@ struct ObjectPatch: Sendable {
             for name in ["kind", "apiVersion"] { object[name] = original[name] }
             patched = .object(object)
         }
-        var decoded = try self.decode(patched, as: current.schema, call.query)
-        try call.placeAtPath(&decoded.object)
-        if decoded.object.objectMeta.resourceVersion.isEmpty {
-            decoded.object.objectMeta.resourceVersion = current.objectMeta.resourceVersion
-        }
-        return decoded
+        return try self.decode(patched, as: current.schema, call.query)
     }
 
     /// Returns the error for a patch whose result cannot be decoded. It quotes a strategic merge patch itself, and the

@@ -5,7 +5,7 @@ internal import Wire
 extension Message {
     /// The metadata of an object.
     var objectMeta: MetaV1.ObjectMeta {
-        get { self[1] }
+        get { ObjectMetadata.of(self) }
         set { self[1] = newValue }
     }
 
