@@ -28,7 +28,7 @@ import Wire
     /// True if the event has kept no encoding, so that one has to be made.
     private func encodes(_ event: WatchCacheEvent) -> Bool {
         var isMade = false
-        let key = WatchCacheEvent.EncodingKey(type: .added, representation: .json, apiVersion: "v1", custom: nil)
+        let key = WatchCacheEvent.EncodingKey(type: .added, representation: .json, schema: CoreV1.ConfigMap.schema)
         _ = event.encoding(key) {
             isMade = true
             return ByteBuffer()

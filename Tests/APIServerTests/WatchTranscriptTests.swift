@@ -19,6 +19,20 @@ struct WatchTranscriptTests {
         defer { driver.stop() }
         try await transcript.play { try await driver.execute($0) }
     }
+
+    @Test(arguments: [63, 64])
+    func changesAreGatheredOnlyAfterManyWatchersWereWoken(_ watchers: Int) async throws {
+        let driver = try WatchDriver()
+        defer { driver.stop() }
+        func told(_ line: String) async throws -> Int {
+            try await driver.execute(Transcript.Command(line[...])).count { $0.contains("ADDED") }
+        }
+        _ = try await told("watch unconcerned ns labelSelector=app%3Dother")
+        for number in 0..<watchers { _ = try await told("watch w\(number) ns") }
+        var counts: [Int] = []
+        for line in ["put ns a", "put ns b", "put ns c", "wait 2ms"] { counts.append(try await told(line)) }
+        #expect(counts == (watchers == 63 ? [63, 63, 63, 0] : [64, 0, 0, 128]))
+    }
 }
 
 /// Plays store and clients to the watch cache of pods. After each command all tasks run until none can go on, so that

@@ -15,7 +15,8 @@ package struct Transcript: Sendable, CustomStringConvertible {
         package private(set) var words: [String] = []
         package private(set) var options: [String: String] = [:]
 
-        fileprivate init(_ line: Substring) {
+        /// Parses a line without its prompt.
+        package init(_ line: Substring) {
             let tokens = line.matches(of: /(?:[^ "]|"[^"]*")+/).map(\.output)
             self.name = String(tokens.first ?? "")
             for token in tokens.dropFirst() {

@@ -81,7 +81,8 @@ struct CustomKindTests {
         let expected: [JSONValue] = [
             "a", "B", 3, "<no value>", .null, #"{"conditions":[{"n":3,"type":"A"},{"type":"B"}],"none":null}"#,
         ]
-        #expect(kind.cells(of: object, now: Instant(nanosecondsSinceEpoch: 0)) == expected)
+        #expect(kind.cells(of: object.json) == expected)
+        #expect(kind.cells(text: object.json.encoded) == expected)
         #expect(kind.tableColumns.count == 6)
     }
 }

@@ -7,7 +7,20 @@ import Wire
 
 /// Whatever an object holds, the rules answer and do not trap.
 struct ObjectFuzzTests {
-    private static let now = Instant(nanosecondsSinceEpoch: 1_700_000_000_000_000_000)
+    private static func printed(_ message: Message) -> Message {
+        func printed(_ value: Value) -> Value {
+            switch value {
+            case .message(let inner): .message(Self.printed(inner))
+            case .list(let values): .list(values.map(printed))
+            default: value
+            }
+        }
+        var result = Message(message.schema)
+        for field in message.schema.fields where Table.prints(field, of: message.schema) {
+            if let value = message[field.number] as Value? { result[field.number] = printed(value) }
+        }
+        return result
+    }
 
     @Test(arguments: 0..<12)
     func everyKind(seed: Int) throws {
@@ -30,8 +43,8 @@ struct ObjectFuzzTests {
             }
             _ = try? Message(resource.schema, json: json)
             _ = try? Message(resource.schema, protobuf: object.protobuf())
-            let row = TableRow(object, now: Self.now)
-            #expect(!row.cells.isEmpty)
+            let cells = TableTests.cells(of: object)
+            #expect(!cells.isEmpty && TableTests.cells(of: Self.printed(object)) == cells, "\(resource.plural)")
             for field in ["metadata.name=a", "spec.nodeName=b", "status.phase!=c", "type=d"] {
                 _ = (try? FieldSelector(field, for: resource))?.matches(object)
             }

@@ -1,5 +1,6 @@
 import APIRules
 import Core
+import Documents
 import KubernetesAPI
 import Testing
 import Wire
@@ -87,9 +88,10 @@ struct PodSummaryTests {
 
     @Test(arguments: Self.cases)
     func summaries(testCase: Case) throws {
-        let summary = PodSummary(try object(CoreV1.Pod.self, testCase.pod))
+        let pod = try object(CoreV1.Pod.self, testCase.pod)
+        let summary = PodSummary(pod)
         #expect("\(summary.readyContainers)/\(summary.totalContainers)" == testCase.ready)
         #expect(summary.reason == testCase.reason)
-        #expect(summary.restartText(at: TableTests.now) == testCase.restarts)
+        #expect(TableTests.cells(of: pod.underlying)[3].string == testCase.restarts)
     }
 }

@@ -11,8 +11,11 @@ struct TableTests {
 
     static func time(_ secondsAgo: Int64) -> MetaV1.Time { MetaV1.Time(Self.now - .seconds(secondsAgo)) }
 
-    func cells<T: TypedMessage>(_ object: T) -> [JSONValue] {
-        TableRow(object.underlying, now: Self.now).cells
+    func cells<T: TypedMessage>(_ object: T) -> [JSONValue] { Self.cells(of: object.underlying) }
+
+    static func cells(of object: Message) -> [JSONValue] {
+        let row = Table(of: object.schema, include: .none, now: Self.now).row(object)
+        return (try? JSONParser.parse(row))?["cells"]?.array ?? []
     }
 
     @Test(arguments: [
@@ -26,12 +29,12 @@ struct TableTests {
 
     @Test func everyKindsRowFitsItsColumns() {
         for schema in TableRows.functions.keys {
-            let row = TableRow(Message(schema), now: Self.now)
+            let row = TableRow(Message(schema))
             #expect(row.cells.count == TableRows.columns(of: schema).count, "\(schema.name)")
         }
         for resource in ResourceRegistry.builtIn.resources where !resource.listKind.isEmpty {
             let columns = TableRows.columns(of: resource.schema)
-            let row = TableRow(Message(resource.schema), now: Self.now)
+            let row = TableRow(Message(resource.schema))
             #expect(row.cells.count == columns.count, "\(resource.plural)")
         }
     }

@@ -265,6 +265,7 @@ package final class APIServer: Sendable {
         try await withThrowingTaskGroup(of: Void.self) { group in
             await self.encryption?.prepare()
             group.addPart("watch caches") { await self.service.watchCaches.run() }
+            group.addPart("list cache") { await self.service.stored.listCache.run(clock: self.service.clock) }
             group.addPart("compaction") {
                 await Compactor(history: self.history, clock: self.service.clock, logger: self.logger).run()
             }

@@ -163,6 +163,17 @@ final class Exchange: Sendable {
         if let limit { try await self.wait(untilUnsent: limit) }
     }
 
+    /// Queues all pieces before the event loop sees any, and suspends while the peer is too far behind.
+    func write(contentsOf pieces: [ByteBuffer]) async throws {
+        let limit = try self.state.withLock { state -> Int? in
+            var limit: Int?
+            for piece in pieces { limit = try state.outbound.write(piece) ?? limit }
+            return limit
+        }
+        self.post()
+        if let limit { try await self.wait(untilUnsent: limit) }
+    }
+
     /// Suspends until the peer has taken all but `bytes` of what was written.
     func wait(untilUnsent bytes: Int) async throws {
         let id = self.state.withLock { $0.outbound.unsentBytes > bytes ? $0.outbound.makeWaiterID() : nil }

@@ -22,6 +22,11 @@ package final class HTTPResponseWriter: Sendable {
         try await self.exchange.write(bytes)
     }
 
+    /// Sends several pieces of the body, so that they can share one system call.
+    package func write(contentsOf pieces: [ByteBuffer]) async throws {
+        try await self.exchange.write(contentsOf: pieces)
+    }
+
     /// Sends a piece of the body from any thread, if it can be done without waiting; otherwise does nothing and returns
     /// false.
     package func offer(_ bytes: ByteBuffer) -> Bool {

@@ -44,15 +44,18 @@ extension KeyspaceReader {
 
     /// Passes the values in a range at `revision` (0: the newest) to `body`, in key order and without copying, until
     /// `body` returns false. Throws `.compacted` or `.futureRevision` if the revision cannot be read.
+    /// - Parameter isSkipped: is asked first; the value of a key that it skips is not even loaded.
     /// - Returns: the revision that was read.
     package func visitValues(
         in range: KeyRange,
         at revision: Int64,
+        skipping isSkipped: (_ key: Span<UInt8>, _ modRevision: Int64) -> Bool,
         _ body: (_ key: Span<UInt8>, _ value: Span<UInt8>, _ modRevision: Int64) throws(MVCCError) -> Bool
     ) throws(MVCCError) -> Int64 {
         let revision = try self.check(revision)
         try self.visitHeads(in: range) { key, head throws(MVCCError) in
             guard let record = try self.locate(head, at: revision) else { return true }
+            if isSkipped(key, record.main) { return true }
             let goesOn = try self.withRecord(at: record) { bytes throws(MVCCError) -> Bool? in
                 guard let place = KeyValue.valuePlace(encoded: bytes, from: RevisionRecord.headerSize) else {
                     return nil

@@ -19,11 +19,13 @@ package protocol KeyValueStore: Sendable {
 
     /// Calls `body` with each value that `list` would return, without copying it, until `body` returns false. The spans
     /// are valid only during the call.
+    /// - Parameter isSkipped: is asked first; the value of a key that it skips is not even loaded.
     /// - Returns: the revision that was read; nil if this store cannot read values in place, so that `list` is needed.
     func show(
         start: [UInt8],
         end: [UInt8],
         revision: Int64,
+        skipping isSkipped: (_ key: Span<UInt8>, _ modRevision: Int64) -> Bool,
         _ body: (_ key: Span<UInt8>, _ value: Span<UInt8>, _ modRevision: Int64) -> Bool
     ) async throws -> Int64?
 
@@ -74,6 +76,7 @@ extension KeyValueStore {
         start: [UInt8],
         end: [UInt8],
         revision: Int64,
+        skipping isSkipped: (_ key: Span<UInt8>, _ modRevision: Int64) -> Bool,
         _ body: (_ key: Span<UInt8>, _ value: Span<UInt8>, _ modRevision: Int64) -> Bool
     ) async throws -> Int64? { nil }
 
@@ -91,6 +94,8 @@ extension KeyValueStore {
             for value in page.values { try body(value) }
             guard page.more, let last = page.values.last else { return revision }
             next = last.key + [0]
+            // Reads from a member in this process never suspend.
+            await Task.yield()
         }
     }
 

@@ -28,12 +28,13 @@ extension StoreMember: KeyValueStore {
         start: [UInt8],
         end: [UInt8],
         revision: Int64,
+        skipping isSkipped: (_ key: Span<UInt8>, _ modRevision: Int64) -> Bool,
         _ body: (_ key: Span<UInt8>, _ value: Span<UInt8>, _ modRevision: Int64) -> Bool
     ) async throws -> Int64? {
         let revision = try await self.prepareRead(at: revision)
         self.status.metrics.ranges.add(1, ordering: .relaxed)
         return try Self.evaluate(self.view()) { view throws(MVCCError) in
-            try view.visitValues(in: KeyRange(key: start, rangeEnd: end), at: revision, body)
+            try view.visitValues(in: KeyRange(key: start, rangeEnd: end), at: revision, skipping: isSkipped, body)
         }
     }
 

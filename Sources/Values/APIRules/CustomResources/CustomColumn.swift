@@ -33,15 +33,28 @@ struct CustomColumn: Sendable {
     }
 
     /// The cell of an object; null where it has no such value.
-    func cell(_ object: JSONValue, now: Instant) -> JSONValue {
-        guard let value = self.path?.values(in: object)?.first else { return .null }
+    func cell(_ object: JSONValue) -> JSONValue { self.cell(showing: self.path?.values(in: object)?.first) }
+
+    /// The same for an object's text, of which only the part on the path is parsed; nil if all of it must be.
+    func cell(text: [UInt8]) -> JSONValue? {
+        var (names, rest) = ([String](), (self.path?.steps ?? [])[...])
+        while case .member(let name)? = rest.first {
+            names.append(name)
+            rest.removeFirst()
+        }
+        guard let part = StoredJSON.member(at: names, in: text) else { return nil }
+        return self.cell(showing: part.flatMap { JSONPath(steps: Array(rest)).values(in: $0)?.first })
+    }
+
+    private func cell(showing value: JSONValue?) -> JSONValue {
+        guard let value else { return .null }
         switch (self.column.type, value) {
         case ("integer", .integer), ("number", .integer), ("number", .double), ("boolean", .bool): return value
         case ("integer", .double(let number)):
             return Int64(exactly: number.rounded(.towardZero)).map { .integer($0) } ?? .null
         case ("date", .string(let text)):
             guard let time = TimeText.decode(text) else { return .string("<invalid>") }
-            return .string(HumanDuration.age(of: MetaV1.Time { $0.seconds = time.seconds }, at: now))
+            return .age(of: MetaV1.Time { $0.seconds = time.seconds })
         case ("string", .string): return value
         case ("string", .null): return .string("<no value>")
         case ("string", _): return .string(value.text)

@@ -1,5 +1,5 @@
-package import Core
-package import Documents
+internal import Core
+internal import Documents
 package import KubernetesAPI
 internal import Wire
 
@@ -87,9 +87,17 @@ package final class CustomKind: CustomFields {
     }
 
     /// The cells of an object, one per column.
-    package func cells(of object: Unstructured.Object, now: Instant) -> [JSONValue] {
-        let json = object.json
-        return [.string(object.metadata.name)] + self.columns.map { $0.cell(json, now: now) }
+    func cells(of object: JSONValue) -> [JSONValue] {
+        [.string(object["metadata"]?["name"]?.string ?? "")] + self.columns.map { $0.cell(object) }
+    }
+
+    /// The same for an object's text; nil if it is better parsed as a whole, since each column scans it anew.
+    func cells(text: [UInt8]) -> [JSONValue]? {
+        guard self.columns.count <= 16, let name = StoredJSON.value(at: ["metadata", "name"], in: text)?.string else {
+            return nil
+        }
+        let cells = self.columns.compactMap { $0.cell(text: text) }
+        return cells.count == self.columns.count ? [.string(name)] + cells : nil
     }
 }
 

@@ -30,12 +30,6 @@ package enum HumanDuration {
         return Self.text(now - time.instant)
     }
 
-    /// The time since a moment; `<unknown>` where there is none.
-    package static func age(of time: MetaV1.MicroTime?, at now: Instant) -> String {
-        guard let time, !time.underlying.isEmpty else { return "<unknown>" }
-        return Self.text(now - time.instant)
-    }
-
     private static func pair(_ first: Int64, unit firstUnit: String, and second: Int64, unit secondUnit: String)
         -> String
     {

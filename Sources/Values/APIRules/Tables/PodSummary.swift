@@ -1,4 +1,4 @@
-package import Core
+internal import Documents
 package import KubernetesAPI
 internal import Wire
 
@@ -38,9 +38,9 @@ package struct PodSummary: Hashable, Sendable {
     }
 
     /// `2 (5m ago)`
-    package func restartText(at now: Instant) -> String {
-        guard self.restarts != 0, let lastRestart else { return "\(self.restarts)" }
-        return "\(self.restarts) (\(HumanDuration.age(of: lastRestart, at: now)) ago)"
+    var restartCell: JSONValue {
+        guard self.restarts != 0, let lastRestart else { return .string("\(self.restarts)") }
+        return .age(of: lastRestart, prefix: "\(self.restarts) (", suffix: " ago)")
     }
 
     /// - Returns: true if an init container has not yet completed successfully.

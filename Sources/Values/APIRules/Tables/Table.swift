@@ -15,7 +15,8 @@ package struct Table: Sendable {
     /// The column definitions.
     private let columns: [TableColumn]
     private let custom: CustomKind?
-    private let include: Include
+    /// The part of its object that each row carries.
+    package let include: Include
     private let now: Instant
 
     /// Creates the table of a kind.
@@ -51,32 +52,67 @@ package struct Table: Sendable {
     }
 
     /// Returns an object's row as JSON text.
-    package func row(_ object: Message) -> [UInt8] {
-        let row = self.cells(of: object)
-        var writer = JSONWriter()
-        writer.raw(#"{"cells":"#)
-        writer.value(.array(row.cells))
+    package func row(_ object: Message) -> [UInt8] { self.encode(object).text(at: self.now) }
+
+    /// Returns an object's row for any moment.
+    package func encode(_ object: Message) -> EncodedRow {
+        let included =
+            switch self.include {
+            case .none: [UInt8]()
+            case .metadata: MessageJSONEncoder.encode(ObjectMetadata.of(object).underlying)
+            case .object: MessageJSONEncoder.encode(object)
+            }
+        guard let custom, let view = object.unstructured else { return self.encode(object, including: included) }
+        return self.encode(TableRow(cells: custom.cells(of: view.json)), including: included)
+    }
+
+    /// Returns the row of a built-in kind's object, which needs only the fields that `prints(_:of:)` accepts.
+    /// - Parameter included: the JSON text of the whole metadata or the whole object, if the row includes one of them.
+    package func encode(_ object: Message, including included: [UInt8]) -> EncodedRow {
+        self.encode(TableRow(object), including: included)
+    }
+
+    /// Returns the row of a custom resource from the JSON text in which it is served; nil if it must be decoded.
+    package func encode(custom text: [UInt8]) -> EncodedRow? {
+        guard let cells = self.custom?.cells(text: text),
+            let included = self.include == .metadata ? StoredJSON.metadataText(of: text) : text
+        else { return nil }
+        return self.encode(TableRow(cells: cells), including: included)
+    }
+
+    /// False for the bulky fields on which no cell of any kind depends, so that they need not be decoded.
+    package static func prints(_ field: FieldSchema, of schema: MessageSchema) -> Bool {
+        let name = field.json ?? ""
+        switch schema {
+        case MetaV1.ObjectMeta.schema: return name != "managedFields"
+        case CoreV1.Container.schema: return ["name", "image", "restartPolicy"].contains(name)
+        case CoreV1.PodSpec.schema:
+            return ["containers", "initContainers", "nodeName", "nodeSelector", "readinessGates"].contains(name)
+        case CoreV1.NodeStatus.schema: return ["addresses", "conditions", "nodeInfo"].contains(name)
+        case AppsV1.DeploymentStatus.schema: return name != "conditions"
+        default: return true
+        }
+    }
+
+    private func encode(_ row: TableRow, including included: [UInt8]) -> EncodedRow {
+        let included = self.include == .none ? Array("null".utf8) : included
+        var (writer, ages) = (JSONWriter(reserving: included.count + 384), [EncodedRow.Age]())
+        writer.raw(#"{"cells":["#)
+        for (index, cell) in row.cells.enumerated() {
+            if index > 0 { writer.raw(",") }
+            if let age = EncodedRow.Age(cell, at: writer.bytes.count) { ages.append(age) } else { writer.value(cell) }
+        }
+        writer.raw("]")
         if !row.conditions.isEmpty {
             writer.raw(#","conditions":"#)
             writer.value(.array(row.conditions))
         }
-        switch self.include {
-        case .none: writer.raw(#","object":null"#)
-        case .metadata:
-            writer.raw(#","object":{"kind":"PartialObjectMetadata","apiVersion":"meta.k8s.io/v1","metadata":"#)
-            writer.raw(MessageJSONEncoder.encode(ObjectMetadata.of(object).underlying))
-            writer.raw("}")
-        case .object:
-            writer.raw(#","object":"#)
-            writer.raw(MessageJSONEncoder.encode(object))
-        }
-        writer.raw("}")
-        return writer.bytes
-    }
-
-    private func cells(of object: Message) -> TableRow {
-        guard let custom, let view = object.unstructured else { return TableRow(object, now: self.now) }
-        return TableRow(cells: custom.cells(of: view, now: self.now))
+        writer.raw(#","object":"#)
+        let isPartial = self.include == .metadata
+        if isPartial { writer.raw(#"{"kind":"PartialObjectMetadata","apiVersion":"meta.k8s.io/v1","metadata":"#) }
+        writer.raw(included)
+        writer.raw(isPartial ? "}}" : "}")
+        return EncodedRow(bytes: writer.bytes, ages: ages)
     }
 
     private static func definition(_ column: TableColumn) -> JSONValue {

@@ -1,19 +1,19 @@
-package import Core
-package import Documents
+internal import Core
+internal import Documents
 internal import KubernetesAPI
-package import Wire
+internal import Wire
 
 /// A row of a `Table`: one object.
-package struct TableRow: Hashable, Sendable {
-    /// One per column.
-    package var cells: [JSONValue]
+struct TableRow: Hashable, Sendable {
+    /// One per column. Ages are placeholders, which `EncodedRow` fills in.
+    var cells: [JSONValue]
     /// The row conditions, by which clients colour or hide completed pods.
-    package var conditions: [JSONValue]
+    var conditions: [JSONValue]
 
-    /// The row of an object at a moment.
-    package init(_ object: Message, now: Instant) {
+    /// The row of an object.
+    init(_ object: Message) {
         if let make = TableRows.functions[object.schema] {
-            self = make(object, now)
+            self = make(object)
         } else {
             let metadata = ObjectMetadata.of(object)
             self.init(cells: [.string(metadata.name), Self.date(metadata.creationTimestamp)])

@@ -7,16 +7,16 @@ extension TableRows {
         let bindingColumns: [TableColumn] = [
             .objectName(), "Role", "Age", .wide("Users"), .wide("Groups"), .wide("ServiceAccounts"),
         ]
-        rows.add(RBACV1.RoleBinding.self, columns: bindingColumns) { binding, name, age, _ in
+        rows.add(RBACV1.RoleBinding.self, columns: bindingColumns) { binding, name, age in
             Self.binding(name, age: age, role: binding.roleRef, subjects: binding.subjects)
         }
-        rows.add(RBACV1.ClusterRoleBinding.self, columns: bindingColumns) { binding, name, age, _ in
+        rows.add(RBACV1.ClusterRoleBinding.self, columns: bindingColumns) { binding, name, age in
             Self.binding(name, age: age, role: binding.roleRef, subjects: binding.subjects)
         }
         rows.add(
             CertificatesV1.CertificateSigningRequest.self,
             columns: [.objectName(), "Age", "SignerName", "Requestor", "RequestedDuration", "Condition"]
-        ) { request, name, age, _ in
+        ) { request, name, age in
             let duration = request.spec.expirationSeconds.map { HumanDuration.text(.seconds(Int64($0))) }
             return [
                 name, age, .string(CellText.orNone(request.spec.signerName)), .string(request.spec.username),
@@ -26,7 +26,6 @@ extension TableRows {
         rows.add(CertificatesV1beta1.ClusterTrustBundle.self, columns: [.objectName(), "SignerName"]) {
             bundle,
             name,
-            _,
             _ in [name, .string(CellText.orNone(bundle.spec.signerName))]
         }
         rows.addNameAndCreation(RBACV1.ClusterRole.self)

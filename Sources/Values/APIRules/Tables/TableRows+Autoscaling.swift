@@ -5,7 +5,7 @@ internal import Wire
 extension TableRows {
     static func addAutoscaling(_ rows: inout Registration) {
         let columns: [TableColumn] = [.objectName(), "Reference", "Targets", "MinPods", "MaxPods", "Replicas", "Age"]
-        rows.add(AutoscalingV2.HorizontalPodAutoscaler.self, columns: columns) { autoscaler, name, age, _ in
+        rows.add(AutoscalingV2.HorizontalPodAutoscaler.self, columns: columns) { autoscaler, name, age in
             let spec = autoscaler.spec
             let current = autoscaler.status.currentMetrics
             let metrics = spec.metrics.enumerated().map { index, metric in
@@ -20,7 +20,7 @@ extension TableRows {
                 age: age
             )
         }
-        rows.add(AutoscalingV1.HorizontalPodAutoscaler.self, columns: columns) { autoscaler, name, age, _ in
+        rows.add(AutoscalingV1.HorizontalPodAutoscaler.self, columns: columns) { autoscaler, name, age in
             let spec = autoscaler.spec
             let current = autoscaler.status.currentCPUUtilizationPercentage.map { "\($0)%" } ?? CellText.unknown
             return Self.cells(

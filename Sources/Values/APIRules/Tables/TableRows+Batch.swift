@@ -11,11 +11,11 @@ extension TableRows {
                 .objectName(), "Status", "Completions", "Duration", "Age", .wide("Containers"), .wide("Images"),
                 .wide("Selector"),
             ]
-        ) { job, name, age, now in
+        ) { job, name, age in
             let containers = job.spec.template.spec.containers
             return [
                 name, .string(Self.status(of: job)), .string(Self.completions(of: job)),
-                .string(Self.duration(of: job, now)), age, CellText.names(containers), CellText.images(containers),
+                Self.duration(of: job), age, CellText.names(containers), CellText.images(containers),
                 .string(CellText.selector(job.spec.selector)),
             ]
         }
@@ -25,14 +25,14 @@ extension TableRows {
                 .objectName(), "Schedule", "Timezone", .boolean("Suspend"), .integer("Active"), "Last Schedule", "Age",
                 .wide("Containers"), .wide("Images"), .wide("Selector"),
             ]
-        ) { job, name, age, now in
+        ) { job, name, age in
             let template = job.spec.jobTemplate.spec
             let containers = template.template.spec.containers
-            let last = job.status.lastScheduleTime.map { HumanDuration.age(of: $0, at: now) }
+            let last = job.status.lastScheduleTime.map { JSONValue.age(of: $0) }
             return [
                 name, .string(job.spec.schedule), .string(CellText.orNone(job.spec.timeZone)),
                 .string(CellText.bool(job.spec.suspend)), .count(job.status.active.count),
-                .string(CellText.orNone(last)), age, CellText.names(containers), CellText.images(containers),
+                last ?? .string(CellText.none), age, CellText.names(containers), CellText.images(containers),
                 .string(CellText.selector(template.selector)),
             ]
         }
@@ -52,8 +52,9 @@ extension TableRows {
         return parallelism > 1 ? "\(job.status.succeeded)/1 of \(parallelism)" : "\(job.status.succeeded)/1"
     }
 
-    private static func duration(of job: BatchV1.Job, _ now: Instant) -> String {
+    private static func duration(of job: BatchV1.Job) -> JSONValue {
         guard let start = job.status.startTime else { return "" }
-        return HumanDuration.text((job.status.completionTime?.instant ?? now) - start.instant)
+        guard let end = job.status.completionTime else { return .age(since: start.instant) }
+        return .string(HumanDuration.text(end.instant - start.instant))
     }
 }

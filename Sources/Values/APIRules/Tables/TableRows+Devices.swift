@@ -13,11 +13,11 @@ extension TableRows {
         rows.add(
             ResourceV1beta2.DeviceTaintRule.self,
             columns: [.objectName(), "Key", "Value", "Effect", "TimeAdded", "Age"]
-        ) { rule, name, age, now in
+        ) { rule, name, age in
             let taint = rule.spec.taint
-            let added = taint.timeAdded.map { HumanDuration.age(of: $0, at: now) } ?? ""
+            let added = taint.timeAdded.map { JSONValue.age(of: $0) } ?? ""
             return [
-                name, .string(taint.key), .string(taint.value), .string(taint.effect.rawValue), .string(added), age,
+                name, .string(taint.key), .string(taint.value), .string(taint.effect.rawValue), added, age,
             ]
         }
     }
@@ -27,8 +27,8 @@ extension TableRows {
         _ templates: Template.Type,
         to rows: inout Registration
     ) {
-        rows.add(templates, columns: [.objectName(), "Age"]) { _, name, age, _ in [name, age] }
-        rows.add(claims, columns: [.objectName(), "State", "Age"]) { served, name, age, _ in
+        rows.add(templates, columns: [.objectName(), "Age"]) { _, name, age in [name, age] }
+        rows.add(claims, columns: [.objectName(), "State", "Age"]) { served, name, age in
             let converted = DeviceConversion.convert(served.underlying, to: ResourceV1.ResourceClaim.schema)
             let claim = ResourceV1.ResourceClaim(underlying: converted)
             var states = claim.metadata.deletionTimestamp == nil ? [] : ["deleted"]
@@ -43,8 +43,8 @@ extension TableRows {
         _ classes: Class.Type,
         to rows: inout Registration
     ) {
-        rows.add(classes, columns: [.objectName(), "Age"]) { _, name, age, _ in [name, age] }
-        rows.add(slices, columns: [.objectName(), "Node", "Driver", "Pool", "Age"]) { served, name, age, _ in
+        rows.add(classes, columns: [.objectName(), "Age"]) { _, name, age in [name, age] }
+        rows.add(slices, columns: [.objectName(), "Node", "Driver", "Pool", "Age"]) { served, name, age in
             let converted = DeviceConversion.convert(served.underlying, to: ResourceV1.ResourceSlice.schema)
             let spec = ResourceV1.ResourceSlice(underlying: converted).spec
             return [name, .string(spec.nodeName ?? ""), .string(spec.driver), .string(spec.pool.name), age]

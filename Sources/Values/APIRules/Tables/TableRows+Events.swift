@@ -9,16 +9,16 @@ extension TableRows {
             "Last Seen", "Type", "Reason", "Object", .wide("Subobject"), .wide("Source"), "Message",
             .wide("First Seen"), .wide("Count"), .objectName(isWide: true),
         ]
-        rows.add(CoreV1.Event.self, columns: columns) { event, name, _, now in
-            var first = HumanDuration.age(of: event.firstTimestamp, at: now)
-            if event.firstTimestamp.isUnset { first = HumanDuration.age(of: event.eventTime, at: now) }
-            var last = HumanDuration.age(of: event.lastTimestamp, at: now)
+        rows.add(CoreV1.Event.self, columns: columns) { event, name, _ in
+            var first = JSONValue.age(of: event.firstTimestamp)
+            if event.firstTimestamp.isUnset { first = JSONValue.age(of: event.eventTime) }
+            var last = JSONValue.age(of: event.lastTimestamp)
             if event.lastTimestamp.isUnset { last = first }
             // An event of the new API that happened once has no count.
             var count = max(1, event.count)
             if let series = event.series {
                 count = series.count
-                last = HumanDuration.age(of: series.lastObservedTime, at: now)
+                last = JSONValue.age(of: series.lastObservedTime)
             }
             let source = event.source.component.orDefault(event.reportingComponent)
             let host = event.source.host.orDefault(event.reportingInstance)
@@ -34,15 +34,15 @@ extension TableRows {
                 name: name
             )
         }
-        rows.add(EventsV1.Event.self, columns: columns) { event, name, _, now in
-            var first = HumanDuration.age(of: event.deprecatedFirstTimestamp, at: now)
-            if event.deprecatedFirstTimestamp.isUnset { first = HumanDuration.age(of: event.eventTime, at: now) }
-            var last = HumanDuration.age(of: event.deprecatedLastTimestamp, at: now)
+        rows.add(EventsV1.Event.self, columns: columns) { event, name, _ in
+            var first = JSONValue.age(of: event.deprecatedFirstTimestamp)
+            if event.deprecatedFirstTimestamp.isUnset { first = JSONValue.age(of: event.eventTime) }
+            var last = JSONValue.age(of: event.deprecatedLastTimestamp)
             if event.deprecatedLastTimestamp.isUnset { last = first }
             var count = max(1, event.deprecatedCount)
             if let series = event.series {
                 count = series.count
-                last = HumanDuration.age(of: series.lastObservedTime, at: now)
+                last = JSONValue.age(of: series.lastObservedTime)
             }
             let source = event.reportingController.orDefault(event.deprecatedSource.component)
             let host = event.reportingInstance.orDefault(event.deprecatedSource.host)
@@ -61,21 +61,21 @@ extension TableRows {
     }
 
     private static func event(
-        last: String,
+        last: JSONValue,
         type: String,
         reason: String,
         object: CoreV1.ObjectReference,
         source: String,
         message: String,
-        first: String,
+        first: JSONValue,
         count: Int32,
         name: JSONValue
     ) -> [JSONValue] {
         let kind = object.kind.lowercased()
         return [
-            .string(last), .string(type), .string(reason),
+            last, .string(type), .string(reason),
             .string(object.name.isEmpty ? kind : "\(kind)/\(object.name)"),
-            .string(object.fieldPath), .string(source), .string(Self.trimmed(message)), .string(first), .count(count),
+            .string(object.fieldPath), .string(source), .string(Self.trimmed(message)), first, .count(count),
             name,
         ]
     }

@@ -7,7 +7,7 @@ extension TableRows {
         rows.add(
             NetworkingV1.Ingress.self,
             columns: [.objectName(), "Class", "Hosts", "Address", "Ports", "Age"]
-        ) { ingress, name, age, _ in
+        ) { ingress, name, age in
             let balancers = ingress.status.loadBalancer.ingress.map { (ip: $0.ip, hostname: $0.hostname) }
             return [
                 name, .string(CellText.orNone(ingress.spec.ingressClassName)),
@@ -19,7 +19,7 @@ extension TableRows {
         rows.add(
             NetworkingV1.IngressClass.self,
             columns: [.objectName(), "Controller", "Parameters", "Age"]
-        ) { ingressClass, name, age, _ in
+        ) { ingressClass, name, age in
             let parameters = ingressClass.spec.parameters.map { parameters in
                 let kind = parameters.apiGroup.map { "\(parameters.kind).\($0)" } ?? parameters.kind
                 return "\(kind)/\(parameters.name)"
@@ -31,7 +31,7 @@ extension TableRows {
         rows.add(
             NetworkingV1.NetworkPolicy.self,
             columns: [.objectName(), "Pod-Selector", "Age"]
-        ) { policy, name, age, _ in
+        ) { policy, name, age in
             [name, .string(CellText.selector(policy.spec.podSelector)), age]
         }
     }

@@ -7,10 +7,10 @@ extension TableRows {
     /// Registers the rows of node and pod metrics.
     static func addMetrics(_ rows: inout Registration) {
         let columns: [TableColumn] = [.objectName(), .quantity("cpu"), .quantity("memory"), .duration("Window")]
-        rows.add(MetricsV1beta1.NodeMetrics.self, columns: columns) { metrics, name, _, _ in
+        rows.add(MetricsV1beta1.NodeMetrics.self, columns: columns) { metrics, name, _ in
             Self.cells(name, usages: [metrics.usage], window: metrics.window)
         }
-        rows.add(MetricsV1beta1.PodMetrics.self, columns: columns) { metrics, name, _, _ in
+        rows.add(MetricsV1beta1.PodMetrics.self, columns: columns) { metrics, name, _ in
             Self.cells(name, usages: metrics.containers.map(\.usage), window: metrics.window)
         }
     }

@@ -10,7 +10,7 @@ extension TableRows {
                 .objectName(), "Status", "Roles", "Age", "Version", .wide("Internal-IP"), .wide("External-IP"),
                 .wide("OS-Image"), .wide("Kernel-Version"), .wide("Container-Runtime"),
             ]
-        ) { node, name, age, _ in
+        ) { node, name, age in
             let info = node.status.nodeInfo
             let architecture = info.architecture.isEmpty ? "" : " (\(info.architecture))"
             return [
@@ -26,13 +26,13 @@ extension TableRows {
                 .string(info.containerRuntimeVersion.orDefault(CellText.unknown)),
             ]
         }
-        rows.add(CoreV1.Namespace.self, columns: [.objectName(), "Status", "Age"]) { namespace, name, age, _ in
+        rows.add(CoreV1.Namespace.self, columns: [.objectName(), "Status", "Age"]) { namespace, name, age in
             [name, .string(namespace.status.phase.rawValue), age]
         }
-        rows.add(CoordinationV1.Lease.self, columns: [.objectName(), "Holder", "Age"]) { lease, name, age, _ in
+        rows.add(CoordinationV1.Lease.self, columns: [.objectName(), "Holder", "Age"]) { lease, name, age in
             [name, .string(lease.spec.holderIdentity ?? ""), age]
         }
-        rows.add(NodeV1.RuntimeClass.self, columns: [.objectName(), "Handler", "Age"]) { runtime, name, age, _ in
+        rows.add(NodeV1.RuntimeClass.self, columns: [.objectName(), "Handler", "Age"]) { runtime, name, age in
             [name, .string(runtime.handler), age]
         }
     }

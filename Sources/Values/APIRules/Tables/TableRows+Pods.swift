@@ -10,7 +10,7 @@ extension TableRows {
                 .objectName(), "Ready", "Status", "Restarts", "Age", .wide("IP"), .wide("Node"),
                 .wide("Nominated Node"), .wide("Readiness Gates"),
             ]
-        ) { pod, now in
+        ) { pod in
             let summary = PodSummary(pod)
             let gates = pod.spec.readinessGates.map(\.conditionType)
             let met = Set(pod.status.conditions.filter { $0.status == .true }.map(\.type))
@@ -19,8 +19,8 @@ extension TableRows {
                 .string(pod.metadata.name),
                 .string("\(summary.readyContainers)/\(summary.totalContainers)"),
                 .string(summary.reason),
-                .string(summary.restartText(at: now)),
-                .string(HumanDuration.age(of: pod.metadata.creationTimestamp, at: now)),
+                summary.restartCell,
+                .age(of: pod.metadata.creationTimestamp),
                 .string(CellText.orNone(pod.status.podIPs.first?.ip ?? pod.status.podIP)),
                 .string(CellText.orNone(pod.spec.nodeName)),
                 .string(CellText.orNone(pod.status.nominatedNodeName)),
@@ -31,7 +31,7 @@ extension TableRows {
         rows.add(
             CoreV1.PodTemplate.self,
             columns: [.objectName(), "Containers", "Images", "Pod Labels"]
-        ) { template, name, _, _ in
+        ) { template, name, _ in
             let containers = template.template.spec.containers
             let labels = CellText.labels(template.template.metadata.labels)
             return [name, CellText.names(containers), CellText.images(containers), .string(labels)]

@@ -7,7 +7,7 @@ extension TableRows {
         rows.add(
             PolicyV1.PodDisruptionBudget.self,
             columns: [.objectName(), "Min Available", "Max Unavailable", .integer("Allowed Disruptions"), "Age"]
-        ) { budget, name, age, _ in
+        ) { budget, name, age in
             [
                 name, .string(budget.spec.minAvailable?.description ?? "N/A"),
                 .string(budget.spec.maxUnavailable?.description ?? "N/A"), .count(budget.status.disruptionsAllowed),
@@ -17,7 +17,7 @@ extension TableRows {
         rows.add(
             FlowControlV1.FlowSchema.self,
             columns: [.objectName(), "PriorityLevel", "MatchingPrecedence", "DistinguisherMethod", "Age", "MissingPL"]
-        ) { flow, name, age, _ in
+        ) { flow, name, age in
             let missing = flow.status.conditions.first { $0.type == "Dangling" }?.status.rawValue ?? "?"
             return [
                 name, .string(CellText.orNone(flow.spec.priorityLevelConfiguration.name)),
@@ -32,7 +32,7 @@ extension TableRows {
             columns: [
                 .objectName(), "Type", "NominalConcurrencyShares", "Queues", "HandSize", "QueueLengthLimit", "Age",
             ]
-        ) { level, name, age, _ in
+        ) { level, name, age in
             let shares = level.spec.limited?.nominalConcurrencyShares ?? level.spec.exempt?.nominalConcurrencyShares
             let queues = level.spec.limited?.limitResponse.queuing
             func cell(_ number: Int32?) -> JSONValue { number.map { .integer(Int64($0)) } ?? .string(CellText.none) }

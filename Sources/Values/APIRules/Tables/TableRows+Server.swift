@@ -10,38 +10,38 @@ extension TableRows {
         rows.add(
             Registration.MutatingWebhookConfiguration.self,
             columns: webhookColumns
-        ) { configuration, name, age, _ in
+        ) { configuration, name, age in
             [name, .count(configuration.webhooks.count), age]
         }
         rows.add(
             Registration.ValidatingWebhookConfiguration.self,
             columns: webhookColumns
-        ) { configuration, name, age, _ in
+        ) { configuration, name, age in
             [name, .count(configuration.webhooks.count), age]
         }
         rows.add(
             Registration.ValidatingAdmissionPolicy.self,
             columns: [.objectName(), .integer("Validations"), "ParamKind", "Age"]
-        ) { policy, name, age, _ in
+        ) { policy, name, age in
             [name, .count(policy.spec.validations.count), .string(policy.spec.paramKindText), age]
         }
         rows.add(
             Registration.MutatingAdmissionPolicy.self,
             columns: [.objectName(), .integer("Mutations"), "ParamKind", "Age"]
-        ) { policy, name, age, _ in
+        ) { policy, name, age in
             [name, .count(policy.spec.mutations.count), .string(policy.spec.paramKindText), age]
         }
         let bindingColumns: [TableColumn] = [.objectName(), "PolicyName", "ParamRef", "Age"]
-        rows.add(Registration.ValidatingAdmissionPolicyBinding.self, columns: bindingColumns) { binding, name, age, _ in
+        rows.add(Registration.ValidatingAdmissionPolicyBinding.self, columns: bindingColumns) { binding, name, age in
             [name, .string(binding.spec.policyName), .string(binding.spec.paramRefText), age]
         }
-        rows.add(Registration.MutatingAdmissionPolicyBinding.self, columns: bindingColumns) { binding, name, age, _ in
+        rows.add(Registration.MutatingAdmissionPolicyBinding.self, columns: bindingColumns) { binding, name, age in
             [name, .string(binding.spec.policyName), .string(binding.spec.paramRefText), age]
         }
         rows.add(
             APIRegistrationV1.APIService.self,
             columns: [.objectName(), "Service", "Available", "Age"]
-        ) { service, name, age, _ in
+        ) { service, name, age in
             let backend = service.spec.service.map { "\($0.namespace)/\($0.name)" } ?? "Local"
             let available = service.status.conditions.first { $0.type == .available }
             let isAvailable = available?.status == .true
@@ -51,7 +51,7 @@ extension TableRows {
         rows.add(
             CoreV1.ComponentStatus.self,
             columns: [.objectName(), "Status", "Message", "Error"]
-        ) { component, name, _, _ in
+        ) { component, name, _ in
             let health = component.conditions.first { $0.type == .healthy }
             let status = health.map { $0.status == .true ? "Healthy" : "Unhealthy" } ?? "Unknown"
             return [name, .string(status), .string(health?.message ?? ""), .string(health?.error ?? "")]
@@ -61,7 +61,7 @@ extension TableRows {
 
     static func addMigrations(_ rows: inout Registration) {
         typealias Migration = StorageMigrationV1beta1.StorageVersionMigration
-        rows.add(Migration.self, columns: ["Name", "Resource", "Status"]) { migration, name, _, _ in
+        rows.add(Migration.self, columns: ["Name", "Resource", "Status"]) { migration, name, _ in
             let stage = [Migration.Stage.failed, .succeeded, .running].first(where: migration.isTrue)
             return [name, .string(migration.target.description), .string(stage?.rawValue ?? "Unknown")]
         }

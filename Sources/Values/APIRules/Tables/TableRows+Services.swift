@@ -4,10 +4,10 @@ internal import Wire
 
 extension TableRows {
     static func addServices(_ rows: inout Registration) {
-        rows.add(NetworkingV1.ServiceCIDR.self, columns: [.objectName(), "CIDRs", "Age"]) { range, name, age, _ in
+        rows.add(NetworkingV1.ServiceCIDR.self, columns: [.objectName(), "CIDRs", "Age"]) { range, name, age in
             [name, .string(range.spec.cidrs.joined(separator: ",")), age]
         }
-        rows.add(NetworkingV1.IPAddress.self, columns: [.objectName(), "ParentRef"]) { address, name, _, _ in
+        rows.add(NetworkingV1.IPAddress.self, columns: [.objectName(), "ParentRef"]) { address, name, _ in
             let parent = address.spec.parentRef.map { parent in
                 let resource = GroupResource(group: parent.group, resource: parent.resource).description.lowercased()
                 return [resource, parent.namespace, parent.name].filter { !$0.isEmpty }.joined(separator: "/")
@@ -17,7 +17,7 @@ extension TableRows {
         rows.add(
             CoreV1.Service.self,
             columns: [.objectName(), "Type", "Cluster-IP", "External-IP", "Port(s)", "Age", .wide("Selector")]
-        ) { service, name, age, _ in
+        ) { service, name, age in
             let spec = service.spec
             return [
                 name, .string(spec.type.rawValue), .string(CellText.orNone(spec.clusterIPs.first ?? spec.clusterIP)),
@@ -25,7 +25,7 @@ extension TableRows {
                 .string(CellText.labels(spec.selector)),
             ]
         }
-        rows.add(CoreV1.Endpoints.self, columns: [.objectName(), "Endpoints", "Age"]) { endpoints, name, age, _ in
+        rows.add(CoreV1.Endpoints.self, columns: [.objectName(), "Endpoints", "Age"]) { endpoints, name, age in
             let addresses = endpoints.subsets.flatMap { subset in
                 guard !subset.ports.isEmpty else { return subset.addresses.map(\.ip) }
                 return subset.ports.flatMap { port in
@@ -37,7 +37,7 @@ extension TableRows {
         rows.add(
             DiscoveryV1.EndpointSlice.self,
             columns: [.objectName(), "AddressType", "Ports", "Endpoints", "Age"]
-        ) { slice, name, age, _ in
+        ) { slice, name, age in
             let ports = slice.ports.map { port in
                 port.port.map(String.init) ?? port.name.map { $0.orDefault("*") } ?? "*"
             }

@@ -10,7 +10,7 @@ extension TableRows {
                 .objectName(), "Capacity", "Access Modes", "Reclaim Policy", "Status", "Claim", "StorageClass",
                 "VolumeAttributesClass", "Reason", "Age", .wide("VolumeMode"),
             ]
-        ) { volume, name, age, _ in
+        ) { volume, name, age in
             let spec = volume.spec
             let claim = spec.claimRef.map { "\($0.namespace)/\($0.name)" } ?? ""
             let isEnding = volume.metadata.deletionTimestamp != nil
@@ -30,7 +30,7 @@ extension TableRows {
                 .objectName(), "Status", "Volume", "Capacity", "Access Modes", "StorageClass", "VolumeAttributesClass",
                 "Age", .wide("VolumeMode"),
             ]
-        ) { claim, name, age, _ in
+        ) { claim, name, age in
             let spec = claim.spec
             let isBound = !spec.volumeName.isEmpty
             let isEnding = claim.metadata.deletionTimestamp != nil
@@ -48,7 +48,7 @@ extension TableRows {
             columns: [
                 .objectName(), "Provisioner", "ReclaimPolicy", "VolumeBindingMode", "AllowVolumeExpansion", "Age",
             ]
-        ) { storage, name, age, _ in
+        ) { storage, name, age in
             let isDefault = storage.isDefault
             return [
                 isDefault ? .string("\(storage.metadata.name) (default)") : name, .string(storage.provisioner),
@@ -60,8 +60,7 @@ extension TableRows {
         rows.add(StorageV1.VolumeAttributesClass.self, columns: [.objectName(), "DriverName", "Age"]) {
             attributes,
             name,
-            age,
-            _ in [name, .string(attributes.driverName), age]
+            age in [name, .string(attributes.driverName), age]
         }
     }
 

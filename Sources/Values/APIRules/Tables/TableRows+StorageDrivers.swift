@@ -10,7 +10,7 @@ extension TableRows {
                 .objectName(), .boolean("AttachRequired"), .boolean("PodInfoOnMount"), .boolean("StorageCapacity"),
                 "TokenRequests", .boolean("RequiresRepublish"), "Modes", "Age",
             ]
-        ) { driver, name, age, _ in
+        ) { driver, name, age in
             let spec = driver.spec
             let audiences = spec.tokenRequests.map(\.audience).joined(separator: ",")
             return [
@@ -20,13 +20,13 @@ extension TableRows {
                 .string(spec.volumeLifecycleModes.map(\.rawValue).joined(separator: ",").orDefault(CellText.none)), age,
             ]
         }
-        rows.add(StorageV1.CSINode.self, columns: [.objectName(), .integer("Drivers"), "Age"]) { node, name, age, _ in
+        rows.add(StorageV1.CSINode.self, columns: [.objectName(), .integer("Drivers"), "Age"]) { node, name, age in
             [name, .count(node.spec.drivers.count), age]
         }
         rows.add(
             StorageV1.VolumeAttachment.self,
             columns: [.objectName(), .objectName("Attacher"), "PV", "Node", .boolean("Attached"), "Age"]
-        ) { attachment, name, age, _ in
+        ) { attachment, name, age in
             [
                 name, .string(attachment.spec.attacher), .string(attachment.spec.source.persistentVolumeName ?? ""),
                 .string(attachment.spec.nodeName), .bool(attachment.status.attached), age,

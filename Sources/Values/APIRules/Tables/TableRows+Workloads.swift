@@ -10,7 +10,7 @@ extension TableRows {
                 .objectName(), "Ready", "Up-to-date", "Available", "Age", .wide("Containers"), .wide("Images"),
                 .wide("Selector"),
             ]
-        ) { deployment, name, age, _ in
+        ) { deployment, name, age in
             let status = deployment.status
             let containers = deployment.spec.template.spec.containers
             return [
@@ -24,7 +24,7 @@ extension TableRows {
             .objectName(), .integer("Desired"), .integer("Current"), .integer("Ready"), "Age", .wide("Containers"),
             .wide("Images"), .wide("Selector"),
         ]
-        rows.add(AppsV1.ReplicaSet.self, columns: replicaColumns) { set, name, age, _ in
+        rows.add(AppsV1.ReplicaSet.self, columns: replicaColumns) { set, name, age in
             let containers = set.spec.template.spec.containers
             return [
                 name, .count(set.spec.replicas), .count(set.status.replicas), .count(set.status.readyReplicas), age,
@@ -38,7 +38,7 @@ extension TableRows {
                 .objectName(), .integer("Desired"), .integer("Current"), .integer("Ready"), .integer("Up-to-date"),
                 .integer("Available"), "Node Selector", "Age", .wide("Containers"), .wide("Images"), .wide("Selector"),
             ]
-        ) { set, name, age, _ in
+        ) { set, name, age in
             let status = set.status
             let containers = set.spec.template.spec.containers
             return [
@@ -51,14 +51,14 @@ extension TableRows {
         rows.add(
             AppsV1.StatefulSet.self,
             columns: [.objectName(), "Ready", "Age", .wide("Containers"), .wide("Images")]
-        ) { set, name, age, _ in
+        ) { set, name, age in
             let containers = set.spec.template.spec.containers
             return [
                 name, .string("\(set.status.readyReplicas)/\(set.spec.replicas ?? 0)"), age,
                 CellText.names(containers), CellText.images(containers),
             ]
         }
-        rows.add(CoreV1.ReplicationController.self, columns: replicaColumns) { controller, name, age, _ in
+        rows.add(CoreV1.ReplicationController.self, columns: replicaColumns) { controller, name, age in
             let containers = controller.spec.template?.spec.containers ?? []
             return [
                 name, .count(controller.spec.replicas), .count(controller.status.replicas),
@@ -69,7 +69,7 @@ extension TableRows {
         rows.add(
             AppsV1.ControllerRevision.self,
             columns: [.objectName(), "Controller", "Revision", "Age"]
-        ) { revision, name, age, _ in
+        ) { revision, name, age in
             let owner = revision.metadata.controllerReference
             let controller = owner.map { owner in
                 let kind = GroupVersionKind(apiVersion: owner.apiVersion, kind: owner.kind).groupKind
@@ -80,7 +80,7 @@ extension TableRows {
         rows.add(
             AutoscalingV1.Scale.self,
             columns: ["Name", .integer("Desired"), .integer("Available"), "Age"]
-        ) { scale, name, age, _ in
+        ) { scale, name, age in
             [name, .count(scale.spec.replicas), .count(scale.status.replicas), age]
         }
     }

@@ -37,28 +37,27 @@ enum TableRows {
 
     /// Collects functions on typed views.
     struct Registration {
-        fileprivate(set) var functions: [MessageSchema: @Sendable (Message, Instant) -> TableRow] = [:]
+        fileprivate(set) var functions: [MessageSchema: @Sendable (Message) -> TableRow] = [:]
         fileprivate(set) var columns: [MessageSchema: [TableColumn]] = [:]
 
         /// - Parameter cells: makes one cell per column, given the object, its name and its age.
         mutating func add<T: TypedMessage>(
             _ type: T.Type,
             columns: [TableColumn],
-            _ cells: @escaping @Sendable (T, _ name: JSONValue, _ age: JSONValue, Instant) -> [JSONValue]
+            _ cells: @escaping @Sendable (T, _ name: JSONValue, _ age: JSONValue) -> [JSONValue]
         ) {
-            self.addRow(type, columns: columns) { view, now in
+            self.addRow(type, columns: columns) { view in
                 let metadata = ObjectMetadata.of(view.underlying)
-                let age = HumanDuration.age(of: metadata.creationTimestamp, at: now)
-                return TableRow(cells: cells(view, .string(metadata.name), .string(age), now))
+                return TableRow(cells: cells(view, .string(metadata.name), .age(of: metadata.creationTimestamp)))
             }
         }
 
         mutating func addRow<T: TypedMessage>(
             _ type: T.Type,
             columns: [TableColumn],
-            _ row: @escaping @Sendable (T, Instant) -> TableRow
+            _ row: @escaping @Sendable (T) -> TableRow
         ) {
-            self.register(T.schema, columns: columns) { message, now in row(T(underlying: message), now) }
+            self.register(T.schema, columns: columns) { row(T(underlying: $0)) }
         }
 
         /// Declares a kind that shows only its name and the time of its creation.
@@ -70,7 +69,7 @@ enum TableRows {
         private mutating func register(
             _ schema: MessageSchema,
             columns: [TableColumn],
-            row: (@Sendable (Message, Instant) -> TableRow)?
+            row: (@Sendable (Message) -> TableRow)?
         ) {
             self.columns[schema] = columns
             self.functions[schema] = row

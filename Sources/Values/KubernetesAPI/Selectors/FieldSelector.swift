@@ -64,32 +64,6 @@ package struct FieldSelector: Hashable, Sendable {
     package func requiredValue(of field: String) -> String? {
         self.requirements.first { $0.field == field && $0.isEqual }?.value
     }
-
-    /// A condition on a field that holds text, which can be checked without the rest of the object.
-    package struct TextRequirement: Hashable, Sendable {
-        /// The field's path.
-        package var path: MessagePath
-        /// The value to compare the field with.
-        package var value: String
-        /// True for `=`, false for `!=`.
-        package var isEqual: Bool
-    }
-
-    /// Returns the requirements on string fields. Every selected object meets all of them.
-    /// - Parameter schema: the schema of the resource that the selector was parsed for.
-    package func texts(of schema: MessageSchema) -> [TextRequirement] {
-        guard self.custom == nil else { return [] }
-        return zip(self.requirements, self.paths).compactMap { requirement, path in
-            // An event's `source` falls back to another field, so its path alone does not decide.
-            guard let path, path.isText(in: schema), requirement.field != "source" else { return nil }
-            return TextRequirement(path: path, value: requirement.value, isEqual: requirement.isEqual)
-        }
-    }
-
-    /// The fields that must equal a value. Watches are indexed by these.
-    package var requiredFields: [(field: String, value: String)] {
-        self.requirements.filter(\.isEqual).map { ($0.field, $0.value) }
-    }
 }
 
 extension FieldSelector: CustomStringConvertible {

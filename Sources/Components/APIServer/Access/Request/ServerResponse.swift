@@ -49,6 +49,14 @@ struct ServerResponse: Sendable {
 protocol ResponseStream: Sendable {
     /// Suspends while the peer is too far behind.
     func write(_ bytes: ByteBuffer) async throws
+    /// Writes several chunks, together if the transport can.
+    func write(contentsOf chunks: [ByteBuffer]) async throws
     /// Cancels the responding task after `timeout`; the response then ends normally with what was written.
     func cancel(after timeout: Duration)
+}
+
+extension ResponseStream {
+    func write(contentsOf chunks: [ByteBuffer]) async throws {
+        for chunk in chunks { try await self.write(chunk) }
+    }
 }

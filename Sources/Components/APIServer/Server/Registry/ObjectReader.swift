@@ -34,8 +34,7 @@ struct ObjectReader: Sendable {
     private(set) var token: ContinueToken?
     /// The `remainingItemCount` at the limit, if known.
     private(set) var remainingCount: Int64?
-    /// The field selector's requirements on string fields that are stored as served.
-    private let texts: [FieldSelector.TextRequirement]
+    private let filter: ListFilter
     /// The read batch size, adapted to the size of earlier objects.
     private var count = 64
     /// Reads from the embedded store never suspend, so the reader itself has to give way to other requests.
@@ -57,7 +56,7 @@ struct ObjectReader: Sendable {
         // The index holds only the latest state, and cannot resume a paged list.
         let index = options?.token == nil && options?.revision ?? 0 <= 0 ? objects.index : nil
         self.index = index.flatMap { index in selector.fields.requiredValue(of: index.field).map { (index, $0) } }
-        self.texts = call.storedSchema == call.definition.schema ? selector.fields.texts(of: call.storedSchema) : []
+        self.filter = ListFilter(selector, of: call, cache: objects.listCache)
         self.isContinued = options?.token != nil
         self.prefix = range.start
         self.end = range.end
@@ -79,7 +78,7 @@ struct ObjectReader: Sendable {
             var passed = 0
             for value in page.values where self.left > 0 {
                 passed += 1
-                guard try self.selects(value) else { continue }
+                guard try self.filter.selects(value) else { continue }
                 selected.append(value)
                 bytes += value.value.count
                 self.left -= 1
@@ -101,7 +100,10 @@ struct ObjectReader: Sendable {
         let (store, start, end, revision) = (self.store, self.start, self.end, self.revision)
         var (bytes, next) = (0, [UInt8]())
         let shown = try await self.reading {
-            try await store.show(start: start, end: end, revision: revision) { key, value, modRevision in
+            try await store.show(start: start, end: end, revision: revision, skipping: Self.skipsNothing) {
+                key,
+                value,
+                modRevision in
                 guard bytes < Self.pieceBytes else {
                     next = key.withUnsafeBufferPointer { Array($0) }
                     return false
@@ -117,6 +119,8 @@ struct ObjectReader: Sendable {
         self.isAtEnd = next.isEmpty
         return true
     }
+
+    private static func skipsNothing(key: Span<UInt8>, modRevision: Int64) -> Bool { false }
 
     /// Sets the continue token and the remaining count, when the limit is reached before the end.
     private mutating func breakOff() async {
@@ -165,8 +169,46 @@ struct ObjectReader: Sendable {
 
     private func readRange(_ limit: Int) async throws -> ListPage {
         try await self.reading {
-            try await self.store.list(start: self.start, end: self.end, limit: limit, revision: self.revision)
+            if !self.selector.isEverything, let page = try await self.readCandidates(limit) { return page }
+            return try await self.store.list(start: self.start, end: self.end, limit: limit, revision: self.revision)
         }
+    }
+
+    /// Reads a page without the objects that are known not to match; nil if the store cannot skip any. Of their place
+    /// in history, its values have only the `modRevision`.
+    private func readCandidates(_ limit: Int) async throws -> ListPage? {
+        var values: [StoredValue] = []
+        var (bytes, skipped, isFull, hasLaterKeys) = (0, 0, false, false)
+        // A long selector makes shorter pages, between which other requests get their turn.
+        let terms = self.selector.labels.requirements.reduce(self.selector.fields.requirements.count) {
+            $0 + max(1, $1.values.count)
+        }
+        let (filter, skippedMax) = (self.filter, Self.countMax / max(1, terms))
+        let revision = try await self.store.show(start: self.start, end: self.end, revision: self.revision) {
+            key,
+            modRevision in
+            hasLaterKeys = true
+            guard !isFull, skipped < skippedMax, filter.excludes(key: key, revision: modRevision) else { return false }
+            skipped += 1
+            return true
+        } _: { key, value, modRevision in
+            guard !isFull else { return false }
+            let stored = StoredValue(
+                key: key.withUnsafeBufferPointer { Array($0) },
+                value: value.withUnsafeBufferPointer { Array($0) },
+                createRevision: 0,
+                modRevision: modRevision,
+                version: 0
+            )
+            values.append(stored)
+            bytes += value.count
+            isFull = values.count >= limit || bytes >= Self.pieceBytes || skipped >= skippedMax
+            hasLaterKeys = false
+            return true
+        }
+        // A list that reaches its limit has a continue token if any key follows, whether that was skipped or not.
+        let more = hasLaterKeys && (isFull || values.count >= self.left)
+        return revision.map { ListPage(values: values, revision: $0, more: more) }
     }
 
     /// Runs a read, and translates errors about its revision into Kubernetes' errors.
@@ -197,23 +239,5 @@ struct ObjectReader: Sendable {
         token.revision = ContinueToken.newest
         error.status.metadata.continue = token.text
         return error
-    }
-
-    /// True if the selector matches. The object is decoded only if its stored bytes do not settle that.
-    private func selects(_ value: StoredValue) throws -> Bool {
-        if self.selector.isEverything { return true }
-        var openFields = self.selector.fields.requirements.count
-        for requirement in self.texts {
-            guard let text = StoredFields.text(of: value.value, at: requirement.path) else { continue }
-            guard (text == requirement.value) == requirement.isEqual else { return false }
-            openFields -= 1
-        }
-        var areLabelsOpen = !self.selector.labels.isEverything
-        if areLabelsOpen, let labels = StoredFields.labels(of: value.value, self.call.storedSchema) {
-            guard self.selector.labels.matches(labels) else { return false }
-            areLabelsOpen = false
-        }
-        if openFields == 0, !areLabelsOpen { return true }
-        return self.selector.matches(self.call.served(try self.call.codec.decode(value)))
     }
 }

@@ -164,7 +164,8 @@ extension ResourceService {
                 continue
             }
         }
-        return encoder.response(try await ListEncoder(encoder: encoder).encode(deleted, revision: page.revision))
+        let list = ListEncoder(encoder: encoder, cache: self.stored.listCache)
+        return encoder.response(try await list.encode(deleted, revision: page.revision))
     }
 }
 

@@ -52,7 +52,7 @@ extension ResourceService {
             options: options
         )
         try await self.requireRevision(options.minimumRevision)
-        let list = ListEncoder(encoder: encoder)
+        let list = ListEncoder(encoder: encoder, cache: self.stored.listCache)
         let first = try await reader.next()
         // The audit log needs the whole response at once.
         let isWhole = call.request.notes.audit?.verdict.level == .requestResponse

@@ -25,6 +25,7 @@ extension ResourceService {
             objects: self.objects(of: call),
             encoder: encoder,
             selector: selector,
+            conditions: FieldCondition.all(of: selector.fields, in: call),
             options: options,
             clock: self.clock,
             namespacePrefix: isInNamespace ? keys.range(namespace: selector.namespace).start : nil
@@ -50,9 +51,11 @@ extension ResourceService {
         return response
     }
 
-    /// Ends the watches of custom resources whose CRD has changed since they began.
+    /// Ends the watches of custom resources whose CRD has changed since they began, and forgets their lists.
     func endWatchesOfOldDefinitions() {
-        self.watchCaches.keep(custom: Set(self.resources.resources.compactMap(\.custom)))
+        let kinds = Set(self.resources.resources.compactMap(\.custom))
+        self.watchCaches.keep(custom: kinds)
+        self.stored.listCache.keep(custom: kinds)
     }
 
     private func watchOptions(_ call: ResourceCall) throws -> WatchQuery {

@@ -43,6 +43,9 @@ struct ListItem {
 
     var count: Int { self.head.count + self.object.count + self.suffix.count }
 
+    /// The approximate size of its allocations in bytes.
+    var allocatedBytes: Int { self.object.capacity + 96 }
+
     /// The size in bytes of a stored object in a protobuf list; nil if it is not stored as protobuf.
     static func count(of value: Span<UInt8>, revision: Int64) -> Int? {
         guard let place = StoredEnvelope.places(in: value)?.raw else { return nil }

@@ -37,7 +37,16 @@ struct ObjectEncoder: Sendable {
         if let text = self.text(of: stored, revision: revision, withTypeMeta: true) {
             return MessageBytes.finish(text, self.representation)
         }
-        return try self.encode(try self.call.codec.decode(stored, revision: revision))
+        return try self.encode(try self.decode(stored, revision: revision))
+    }
+
+    /// Decodes as much of a stored object as the representation shows.
+    func decode(_ stored: StoredValue, revision: Int64? = nil) throws -> Message {
+        let isPartial = self.representation.form == .partialMetadata || self.representation.form == .partialMetadataList
+        // A conversion may move fields into annotations.
+        return isPartial && self.call.storedSchema == self.call.definition.schema
+            ? try self.call.codec.decodeMetadata(stored, revision: revision)
+            : try self.call.codec.decode(stored, revision: revision)
     }
 
     /// Converts a stored object's bytes directly to JSON; nil if another form is wanted or the object must be decoded.
@@ -45,9 +54,7 @@ struct ObjectEncoder: Sendable {
         guard self.representation.encoding != .protobuf, self.wantsStoredVersion else { return nil }
         let version = revision ?? stored.modRevision
         guard let raw = StoredEnvelope.places(in: stored.value.span)?.raw else {
-            let apiVersion = self.call.definition.apiVersion
-            return self.call.definition.custom?
-                .text(ofStored: stored.value, apiVersion: apiVersion, resourceVersion: version)
+            return self.call.codec.customText(of: stored, revision: version)
         }
         let suffix = StoredEnvelope.resourceVersionSuffix(version)
         return ProtobufJSONEncoder.encode(

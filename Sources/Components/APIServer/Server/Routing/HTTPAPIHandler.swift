@@ -177,6 +177,10 @@ extension HTTPAPIHandler {
             try await self.response.write(bytes)
         }
 
+        func write(contentsOf chunks: [ByteBuffer]) async throws {
+            try await self.response.write(contentsOf: chunks)
+        }
+
         func cancel(after timeout: Duration) {
             self.response.cancelHandler(after: timeout)
         }

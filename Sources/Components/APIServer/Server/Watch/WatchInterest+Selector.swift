@@ -1,22 +1,25 @@
-internal import APIRules
 internal import KubernetesAPI
+internal import Wire
 
 extension WatchInterest {
     /// The narrowest interest that takes in all that a watch selects.
-    init(_ selector: ObjectSelector, of call: ResourceCall) {
+    init(_ selector: ObjectSelector, conditions: [FieldCondition], of call: ResourceCall) {
         let keys = call.codec.keys
-        // Fields are read from the stored version; those of custom resources are not indexed.
-        let hasFields = call.definition.custom == nil && call.definition.schema == call.codec.definition.schema
+        let isInNamespace = keys.isNamespaced && !selector.namespace.isEmpty
+        let prefix = isInNamespace ? keys.range(namespace: selector.namespace).start : nil
+        let condition = conditions.first { $0.requiredValue != nil && !$0.field.name.hasPrefix("metadata.") }
         if let key = selector.onlyKey(in: keys) {
             self = .key(key)
-        } else if hasFields, let required = selector.fields.requiredFields.first(where: Self.isOwn) {
-            self = .field(required.field, value: required.value)
-        } else if keys.isNamespaced, !selector.namespace.isEmpty {
-            self = .keys(prefix: keys.range(namespace: selector.namespace).start)
+        } else if let condition, let value = condition.requiredValue, call.definition.schema == call.storedSchema {
+            self = .field(condition.field, value: value)
+        } else if let required = selector.labels.requirements.first(where: Self.hasOneValue) {
+            self = .label(required.key, value: required.values[0], prefix: prefix)
         } else {
-            self = .everything
+            self = prefix.map { .keys(prefix: $0) } ?? .everything
         }
     }
 
-    private static func isOwn(field: String, value: String) -> Bool { !field.hasPrefix("metadata.") }
+    private static func hasOneValue(_ requirement: LabelRequirement) -> Bool {
+        requirement.values.count == 1 && [.equals, .doubleEquals, .isIn].contains(requirement.operator)
+    }
 }

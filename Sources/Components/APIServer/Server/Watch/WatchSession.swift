@@ -21,11 +21,15 @@ struct WatchSession: Sendable {
     }
 
     private static let bookmarkInterval = Duration.seconds(55)
+    /// The size from which gathered events are written, so that a slow client holds up the encoding of more.
+    private static let gatheredBytesMax = 64 * 1024
 
     let watchCache: WatchCache
     let objects: ResourceStorage
     private(set) var encoder: ObjectEncoder
     let selector: ObjectSelector
+    /// The requirements of `selector` on fields.
+    let conditions: [FieldCondition]
     let options: WatchQuery
     let clock: any WallClock
     /// The start of the keys in the watched namespace, made once and not for each event; nil for all namespaces.
@@ -85,10 +89,10 @@ struct WatchSession: Sendable {
     private mutating func follow(from start: Int64, _ stream: any ResponseStream) async throws {
         var cursor = try await self.catchUp(from: start, stream)
         var bookmarked = self.clock.steady()
-        let interest = WatchInterest(self.selector, of: self.call)
+        let interest = WatchInterest(self.selector, conditions: self.conditions, of: self.call)
         while true {
             let batch = try await self.watchCache.next(after: cursor, interest, isForClient: true)
-            for event in batch.events { try await self.tell(event, stream) }
+            try await self.tell(batch.events, stream)
             cursor = batch.revision
             let now = self.clock.steady()
             guard self.options.allowsBookmarks, now - bookmarked > Self.bookmarkInterval else { continue }
@@ -109,31 +113,41 @@ struct WatchSession: Sendable {
             defer { watch.cancel() }
             watch.requestProgress()
             for try await batch in watch {
-                for change in batch.events {
-                    try await self.tell(WatchCacheEvent(change, codec: self.call.codec), stream)
-                }
+                try await self.tell(batch.events.map { WatchCacheEvent($0, codec: self.call.codec) }, stream)
                 if batch.revision >= target { return batch.revision }
             }
             throw CancellationError()
         }
     }
 
-    /// Sends an event as this watcher sees it: an object that starts to match is added, and one that stops is deleted.
-    private mutating func tell(_ event: WatchCacheEvent, _ stream: any ResponseStream) async throws {
-        guard let (type, isPrevious) = try self.transition(event) else { return }
+    private mutating func tell(_ events: [WatchCacheEvent], _ stream: any ResponseStream) async throws {
+        var (frames, bytes) = ([ByteBuffer](), 0)
+        for event in events {
+            guard let frame = try self.frame(of: event) else { continue }
+            self.omitColumns()
+            frames.append(frame)
+            bytes += frame.readableBytes
+            guard bytes >= Self.gatheredBytesMax else { continue }
+            try await stream.write(contentsOf: frames)
+            (frames, bytes) = ([], 0)
+        }
+        if !frames.isEmpty { try await stream.write(contentsOf: frames) }
+    }
+
+    /// An event as this watcher sees it: an object that starts to match is added, and one that stops is deleted.
+    private func frame(of event: WatchCacheEvent) throws -> ByteBuffer? {
+        guard let (type, isPrevious) = try self.transition(event) else { return nil }
         let key = WatchCacheEvent.EncodingKey(
             type: type,
             representation: self.encoder.representation,
-            apiVersion: self.call.definition.apiVersion,
-            custom: self.call.definition.custom
+            schema: self.call.definition.schema
         )
-        let frame = try event.encoding(key) {
+        return try event.encoding(key) {
             let value = isPrevious ? event.previousValue : event.currentValue
             guard let value else { return ByteBuffer() }
             let object = try self.encoder.encode(value, revision: event.revision)
             return WatchFrames.frame(type, object: self.trimmed(object), encoding: self.encoding)
         }
-        try await self.write(frame, stream)
     }
 
     private func transition(_ event: WatchCacheEvent) throws -> (type: WatchEventType, isPrevious: Bool)? {
@@ -142,8 +156,9 @@ struct WatchSession: Sendable {
             guard event.currentValue != nil else { return event.previousValue == nil ? nil : (.deleted, true) }
             return (event.change.isCreation ? .added : .modified, false)
         }
-        let isSelected = try event.current().map { self.selects($0) } ?? false
-        let wasSelected = try event.previous().map { self.selects($0) } ?? (!event.change.isCreation && isSelected)
+        let isSelected = try event.currentValue.map { try self.selects($0, of: event) } ?? false
+        let wasSelected =
+            try event.previousValue.map { try self.selects($0, of: event) } ?? (!event.change.isCreation && isSelected)
         switch (wasSelected, isSelected) {
         case (false, true): return (.added, false)
         case (true, true): return (.modified, false)
@@ -152,8 +167,12 @@ struct WatchSession: Sendable {
         }
     }
 
-    private func selects(_ object: Message) -> Bool {
-        self.selector.matches(self.call.served(object))
+    private func selects(_ value: StoredValue, of event: WatchCacheEvent) throws -> Bool {
+        let labels = self.selector.labels
+        guard try labels.isEverything || labels.matches(event.labels(of: value)) else { return false }
+        return try self.conditions.allSatisfy {
+            $0.matches(try event.text(of: $0.field, in: value, as: self.call.definition))
+        }
     }
 
     private mutating func bookmark(_ revision: Int64, _ stream: any ResponseStream, endsInitial: Bool) async throws {
@@ -177,12 +196,12 @@ struct WatchSession: Sendable {
 
     private mutating func write(_ type: WatchEventType, object: [UInt8], to stream: any ResponseStream) async throws {
         let frame = WatchFrames.frame(type, object: self.trimmed(object), encoding: self.encoding)
-        try await self.write(frame, stream)
+        try await stream.write(frame)
+        self.omitColumns()
     }
 
-    private mutating func write(_ frame: ByteBuffer, _ stream: any ResponseStream) async throws {
-        try await stream.write(frame)
-        // In a watch, only the first Table carries the column definitions.
+    /// In a watch, only the first Table carries the column definitions.
+    private mutating func omitColumns() {
         if case .table = self.encoder.representation.form { self.encoder.representation.hasColumns = false }
     }
 

@@ -28,18 +28,20 @@ struct CustomConverter: Sendable {
     }
 
     func read(_ values: [StoredValue]) async throws -> [StoredValue] {
-        let objects = try values.map { value in
-            var object = try JSONParser.parse(value.value)
+        let apiVersion = self.definition.apiVersion
+        let places = values.indices.filter {
+            self.custom.unchangedText(ofStored: values[$0].value, apiVersion: apiVersion, resourceVersion: 0) == nil
+        }
+        let objects = try places.map { place in
+            var object = try JSONParser.parse(values[place].value)
             // The hook sees what the version that is stored makes of it.
             self.custom.complete(stored: &object)
             return object
         }
-        let converted = try await self.convert(objects, to: self.definition.apiVersion)
-        return zip(values, zip(objects, converted)).map { value, result in
-            var value = value
-            value.value = result.1 ?? result.0.encoded
-            return value
-        }
+        let converted = try await self.convert(objects, to: apiVersion)
+        var values = values
+        for (index, place) in places.enumerated() { values[place].value = converted[index] ?? objects[index].encoded }
+        return values
     }
 
     /// Converts an object to the storage version.

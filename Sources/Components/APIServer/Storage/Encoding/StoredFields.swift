@@ -1,3 +1,5 @@
+internal import APIRules
+internal import Documents
 internal import KubernetesAPI
 internal import Wire
 
@@ -5,16 +7,43 @@ internal import Wire
 /// filters out cost little.
 enum StoredFields {
     private static let labels = MetaV1.ObjectMeta.schema.field(json: "labels")?.number
+    /// Every stored kind has its metadata as field 1.
+    private static let metadata = 1
 
-    /// Nil where the object is not stored as protobuf, or where its bytes are broken.
-    static func labels(of value: [UInt8], _ schema: MessageSchema) -> [String: String]? {
-        guard let envelope = StoredEnvelope(value), let metadata = schema.field(json: "metadata")?.number else {
-            return nil
+    /// The metadata without a resource version; nil if the whole object must be decoded to tell.
+    static func metadata(of value: [UInt8]) -> Message? {
+        guard let raw = StoredEnvelope.places(in: value.span)?.raw else {
+            var decoder = MessageJSONDecoder()
+            guard let json = StoredJSON.value(at: ["metadata"], in: value) else { return nil }
+            return try? decoder.decode(json, as: MetaV1.ObjectMeta.schema)
         }
-        var labels: [String: String] = [:]
-        var object = FieldScanner(envelope.raw)
+        return Self.metadataBytes(of: value, in: raw).flatMap { try? Message(MetaV1.ObjectMeta.schema, protobuf: $0) }
+    }
+
+    /// The JSON text of the metadata of the protobuf message in `raw`; nil if the object must be decoded to tell.
+    static func metadataText(of value: [UInt8], in raw: Range<Int>, revision: Int64) -> [UInt8]? {
+        // The first two bytes of the suffix open the metadata.
+        let version = Array(StoredEnvelope.resourceVersionSuffix(revision).dropFirst(2))
+        return Self.metadataBytes(of: value, in: raw).flatMap {
+            ProtobufJSONEncoder.encode(MetaV1.ObjectMeta.schema, $0[...], appending: version, withTypeMeta: false)
+        }
+    }
+
+    private static func metadataBytes(of value: [UInt8], in raw: Range<Int>) -> [UInt8]? {
+        var (object, bytes) = (FieldScanner(raw), [UInt8]())
         while let field = object.next(in: value.span) {
-            guard field.number == metadata else { continue }
+            if field.number == Self.metadata { bytes += value[field.content] }
+        }
+        return object.isAtEnd ? bytes : nil
+    }
+
+    /// The labels; nil if the whole object must be decoded to tell.
+    static func labels(of value: [UInt8]) -> [String: String]? {
+        guard let raw = StoredEnvelope.places(in: value.span)?.raw else { return Self.labels(ofJSON: value) }
+        var labels: [String: String] = [:]
+        var object = FieldScanner(raw)
+        while let field = object.next(in: value.span) {
+            guard field.number == Self.metadata else { continue }
             var fields = FieldScanner(field.content)
             while let field = fields.next(in: value.span) {
                 guard field.number == Self.labels else { continue }
@@ -24,6 +53,17 @@ enum StoredFields {
             guard fields.isAtEnd else { return nil }
         }
         return object.isAtEnd ? labels : nil
+    }
+
+    private static func labels(ofJSON value: [UInt8]) -> [String: String]? {
+        guard let json = StoredJSON.value(at: ["metadata", "labels"], in: value) else { return nil }
+        guard let members = json.object else { return json == .null ? [:] : nil }
+        var labels: [String: String] = [:]
+        for member in members {
+            guard let text = member.value.string else { return nil }
+            labels[member.key] = text
+        }
+        return labels
     }
 
     private static func entry(_ value: [UInt8], _ range: Range<Int>) -> (String, String)? {
@@ -41,8 +81,8 @@ enum StoredFields {
     /// are broken.
     /// - Parameter path: the numbers of the fields from the top of the object to a field that holds text.
     static func text(of value: [UInt8], at path: MessagePath) -> String? {
-        guard let envelope = StoredEnvelope(value) else { return nil }
-        return Self.text(value, in: envelope.raw, path.numbers[...])
+        guard let raw = StoredEnvelope.places(in: value.span)?.raw else { return nil }
+        return Self.text(value, in: raw, path.numbers[...])
     }
 
     private static func text(_ value: [UInt8], in range: Range<Int>, _ numbers: ArraySlice<Int>) -> String? {

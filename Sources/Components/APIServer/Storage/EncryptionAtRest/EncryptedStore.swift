@@ -26,10 +26,11 @@ struct EncryptedStore: StoreLayer {
         start: [UInt8],
         end: [UInt8],
         revision: Int64,
+        skipping isSkipped: (_ key: Span<UInt8>, _ modRevision: Int64) -> Bool,
         _ body: (_ key: Span<UInt8>, _ value: Span<UInt8>, _ modRevision: Int64) -> Bool
     ) async throws -> Int64? {
         guard !self.rules.touches(start: start, end: end) else { return nil }
-        return try await self.base.show(start: start, end: end, revision: revision, body)
+        return try await self.base.show(start: start, end: end, revision: revision, skipping: isSkipped, body)
     }
 
     func put(

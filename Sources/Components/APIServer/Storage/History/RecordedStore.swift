@@ -20,9 +20,10 @@ struct RecordedStore: StoreLayer {
         start: [UInt8],
         end: [UInt8],
         revision: Int64,
+        skipping isSkipped: (_ key: Span<UInt8>, _ modRevision: Int64) -> Bool,
         _ body: (_ key: Span<UInt8>, _ value: Span<UInt8>, _ modRevision: Int64) -> Bool
     ) async throws -> Int64? {
-        try await self.base.show(start: start, end: end, revision: self.recent(revision), body)
+        try await self.base.show(start: start, end: end, revision: self.recent(revision), skipping: isSkipped, body)
     }
 
     func watch(start: [UInt8], end: [UInt8], from revision: Int64) async throws -> StoreWatch {

@@ -27,6 +27,7 @@ final class FieldIndex: Sendable {
     }
 
     private static let pauseAfterFailure = Duration.milliseconds(100)
+    private static let catchUpsMax = 32
 
     /// The indexed field, as field selectors name it.
     let field: String
@@ -51,7 +52,11 @@ final class FieldIndex: Sendable {
     /// Returns the objects with this value in the field, sorted by key, as of the latest revision.
     func find(_ text: String) async throws -> (values: [StoredValue], revision: Int64) {
         let newest = try await self.store.currentRevision()
-        if self.state.withLock({ $0.revision < newest }) { await self.catchUp() }
+        // Older changes may arrive first, and waiting again costs far less than a scan.
+        for _ in 0..<Self.catchUpsMax {
+            guard self.state.withLock({ $0.watch != nil && $0.revision < newest }) else { break }
+            await self.catchUp()
+        }
         let known = self.state.withLock { state in
             state.watch != nil && state.revision >= newest ? (state.keys[text] ?? [], state.revision) : nil
         }
@@ -129,7 +134,8 @@ final class FieldIndex: Sendable {
         return (values, revision)
     }
 
-    private func text(of value: StoredValue) throws -> String {
+    /// The value of the indexed field in an object.
+    func text(of value: StoredValue) throws -> String {
         if let text = StoredFields.text(of: value.value, at: self.path) { return text }
         return self.codec.definition.selectableText(of: self.field, in: try self.codec.decode(value)) ?? ""
     }

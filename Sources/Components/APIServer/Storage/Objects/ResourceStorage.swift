@@ -34,6 +34,7 @@ struct ResourceStorage: Sendable {
     let leases: EventLeases?
     /// The index of the objects by a field, if there is one.
     let index: FieldIndex?
+    let listCache: ListCache
 
     private func lease() async throws -> Int64 {
         try await self.leases?.lease(self.store) ?? 0
@@ -64,8 +65,7 @@ struct ResourceStorage: Sendable {
     func labels(namespace: String, name: String) async throws -> [String: String]? {
         let key = self.codec.keys.key(namespace: namespace, name: name)
         guard let stored = try await self.store.get(key, revision: ReadRevision.recent).value else { return nil }
-        return try StoredFields.labels(of: stored.value, self.codec.definition.schema)
-            ?? self.codec.decode(stored).objectMeta.labels
+        return try self.codec.labels(of: stored)
     }
 
     /// Reads a key's value, possibly slightly stale. An object just created through another server is still found.

@@ -2,6 +2,7 @@ internal import APIRules
 internal import Documents
 internal import KubernetesAPI
 internal import Store
+internal import Synchronization
 internal import Wire
 
 /// Turns the objects of one resource into stored bytes and back.
@@ -13,6 +14,8 @@ final class StorageCodec: Sendable {
     let definition: ResourceDefinition
     let keys: ResourceKeys
     private let former: MessageSchema?
+    /// The number of whole objects that were decoded or parsed, by which tests keep reads cheap.
+    let decodeCount = Atomic(0)
 
     /// Nil when nothing of the resource is stored.
     /// - Parameter former: an earlier version of the kind to write instead, which `StoredVersions` can read.
@@ -31,7 +34,48 @@ final class StorageCodec: Sendable {
         return message
     }
 
+    /// An object's labels, if possible without decoding the rest.
+    func labels(of stored: StoredValue) throws -> [String: String] {
+        try StoredFields.labels(of: stored.value) ?? self.decode(stored.value).objectMeta.labels
+    }
+
+    /// An object of which only the metadata is sure to be decoded.
+    func decodeMetadata(_ stored: StoredValue, revision: Int64? = nil) throws -> Message {
+        guard !StoredVersions.differ(for: self.definition.schema), let found = StoredFields.metadata(of: stored.value)
+        else { return try self.decode(stored, revision: revision) }
+        var (object, metadata) = (Message(self.definition.schema), MetaV1.ObjectMeta(underlying: found))
+        metadata.resourceVersion = String(revision ?? stored.modRevision)
+        object.objectMeta = metadata
+        return object
+    }
+
+    /// The JSON text in which a custom resource is served; nil for other kinds, and if it is invalid.
+    func customText(of stored: StoredValue, revision: Int64? = nil) -> [UInt8]? {
+        guard let custom = self.definition.custom else { return nil }
+        let (apiVersion, version) = (self.definition.apiVersion, revision ?? stored.modRevision)
+        if let text = custom.unchangedText(ofStored: stored.value, apiVersion: apiVersion, resourceVersion: version) {
+            return text
+        }
+        self.decodeCount.wrappingAdd(1, ordering: .relaxed)
+        return custom.text(ofStored: stored.value, apiVersion: apiVersion, resourceVersion: version)
+    }
+
+    /// An object's row in a table of this version, made of only some of its fields; nil if it must be decoded.
+    func row(of stored: StoredValue, in table: Table) -> EncodedRow? {
+        guard let raw = StoredEnvelope.places(in: stored.value.span)?.raw else {
+            return self.customText(of: stored).flatMap(table.encode(custom:))
+        }
+        let schema = self.definition.schema
+        guard table.include != .object, !self.definition.isStoredAsJSON, !StoredVersions.differ(for: schema),
+            let bytes = PrintedFields.of(schema).cut(stored.value, in: raw),
+            let object = try? Message(schema, protobuf: bytes),
+            let metadata = StoredFields.metadataText(of: stored.value, in: raw, revision: stored.modRevision)
+        else { return nil }
+        return table.encode(object, including: metadata)
+    }
+
     private func decode(_ bytes: [UInt8]) throws -> Message {
+        self.decodeCount.wrappingAdd(1, ordering: .relaxed)
         guard let envelope = StoredEnvelope(bytes) else {
             if self.definition.schema == APIExtensionsV1.CustomResourceDefinition.schema {
                 return try StoredDefinition.decode(bytes)

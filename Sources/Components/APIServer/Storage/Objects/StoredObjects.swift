@@ -16,6 +16,7 @@ struct StoredObjects: Sendable {
     let clock: any WallClock
     /// Nil where pods are not served.
     let podsByNode: FieldIndex?
+    let listCache = ListCache()
 
     init(
         catalog: ResourceCatalog,
@@ -55,7 +56,8 @@ struct StoredObjects: Sendable {
             store: self.converting(past ?? self.store, for: codec),
             codec: codec,
             leases: isEvents ? self.eventLeases : nil,
-            index: past == nil && codec.keys == self.podsByNode?.codec.keys ? self.podsByNode : nil
+            index: past == nil && codec.keys == self.podsByNode?.codec.keys ? self.podsByNode : nil,
+            listCache: self.listCache
         )
     }
 

@@ -23,9 +23,19 @@ struct CacheFollower: Sendable {
         reset: ([[UInt8]: Message]) -> Void,
         change: ([UInt8], Message?) -> Void
     ) async {
+        await self.run(keeping: { try self.objects.codec.decode($0) }, reset: reset, change: change)
+    }
+
+    /// Follows the store like `run(reset:change:)`, for a kind with too many objects to have them all in memory.
+    /// - Parameter reduce: returns the part of an object that is needed; nil to treat the object as absent.
+    func run<Part>(
+        keeping reduce: (StoredValue) throws -> Part?,
+        reset: ([[UInt8]: Part]) -> Void,
+        change: ([UInt8], Part?) -> Void
+    ) async {
         while !Task.isCancelled {
             do {
-                try await self.follow(reset: reset, change: change)
+                try await self.follow(keeping: reduce, reset: reset, change: change)
             } catch {
                 // The follower has fallen behind, or the store failed: start over.
                 try? await self.clock.sleep(for: .milliseconds(100))
@@ -33,20 +43,21 @@ struct CacheFollower: Sendable {
         }
     }
 
-    private func follow(
-        reset: ([[UInt8]: Message]) -> Void,
-        change: ([UInt8], Message?) -> Void
+    private func follow<Part>(
+        keeping reduce: (StoredValue) throws -> Part?,
+        reset: ([[UInt8]: Part]) -> Void,
+        change: ([UInt8], Part?) -> Void
     ) async throws {
         _ = try await self.watchCache.currentRevision()
         let range = self.objects.codec.keys.range(namespace: nil)
-        let page = try await self.objects.store.list(start: range.start, end: range.end, limit: 0, revision: 0)
-        var fresh: [[UInt8]: Message] = [:]
-        for value in page.values { fresh[value.key] = try self.objects.codec.decode(value) }
-        reset(fresh)
-        var cursor = page.revision
+        var fresh: [[UInt8]: Part] = [:]
+        var cursor = try await self.objects.store.visit(start: range.start, end: range.end) {
+            fresh[$0.key] = try reduce($0)
+        }
+        reset(exchange(&fresh, with: [:]))
         while true {
             let batch = try await self.watchCache.next(after: cursor)
-            for event in batch.events { change(event.key, try event.current()) }
+            for event in batch.events { change(event.key, try event.currentValue.flatMap(reduce)) }
             cursor = batch.revision
         }
     }

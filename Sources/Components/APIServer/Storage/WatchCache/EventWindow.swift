@@ -5,7 +5,7 @@ struct EventWindow {
     /// The result of a watcher's read from a revision.
     enum Read {
         /// The changes after the cursor, and the revision up to which they are complete.
-        case events(ArraySlice<WatchCacheEvent>, revision: Int64)
+        case events([WatchCacheEvent], revision: Int64)
         /// Nothing is new.
         case upToDate
         /// The cursor has fallen out of the window.
@@ -91,6 +91,7 @@ struct EventWindow {
         if cursor < self.floor { return .expired(oldest: self.floor) }
         if cursor >= self.revision { return .upToDate }
         let first = self.events.partitionPoint { $0.revision <= cursor }
-        return .events(self.events[first...], revision: self.revision)
+        // A slice would make the next append copy the whole window.
+        return .events(Array(self.events[first...]), revision: self.revision)
     }
 }

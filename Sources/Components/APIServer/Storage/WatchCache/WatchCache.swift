@@ -1,3 +1,4 @@
+internal import Core
 internal import Logging
 internal import Logs
 internal import Store
@@ -24,6 +25,8 @@ final class WatchCache: Sendable {
         var watch: StoreWatch?
     }
 
+    private static let pauseAfterFailure = Duration.milliseconds(200)
+
     private let store: any KeyValueStore
     let codec: StorageCodec
     private let state = Mutex(State())
@@ -35,17 +38,17 @@ final class WatchCache: Sendable {
 
     /// Follows the store until the task is cancelled or `end()` is called. When the store fails, the window is given
     /// up: watchers are told to start anew, and following begins again.
-    func run(logger: Logger, pause: () async throws -> Void) async {
+    func run(logger: Logger, clock: any WallClock) async {
         while !Task.isCancelled, !self.isOver {
             do {
-                try await self.follow { logger.succeeded(to: "watch the store", self.name) }
+                try await self.follow(clock: clock) { logger.succeeded(to: "watch the store", self.name) }
             } catch {
                 if Task.isCancelled || self.isOver { break }
                 logger.failed(to: "watch the store", self.name, cause: error, patience: .zero)
             }
             if self.isOver { return }
             self.reset()
-            do { try await pause() } catch { break }
+            do { try await clock.sleep(for: Self.pauseAfterFailure) } catch { break }
         }
         self.reset()
     }
@@ -54,7 +57,7 @@ final class WatchCache: Sendable {
 
     private var name: String { String(decoding: self.codec.keys.range(namespace: nil).start, as: UTF8.self) }
 
-    private func follow(didOpen: () -> Void) async throws {
+    private func follow(clock: any WallClock, didOpen: () -> Void) async throws {
         let range = self.codec.keys.range(namespace: nil)
         let revision = try await self.store.currentRevision()
         let watch = try await self.store.watch(start: range.start, end: range.end, from: revision + 1)
@@ -67,16 +70,28 @@ final class WatchCache: Sendable {
         didOpen()
         for waiter in waiters { waiter.resume(returning: nil) }
         if self.isOver { return }
-        for try await batch in watch { self.fanOut(batch) }
+        for try await batch in watch {
+            let woken = self.fanOut(batch)
+            if !batch.events.isEmpty, let pause = Self.pause(afterWaking: woken) { try await clock.sleep(for: pause) }
+        }
+    }
+
+    /// The time for which further changes are gathered after many watchers were woken; nil after a few.
+    ///
+    /// Each woken watcher costs a task switch and a system call, whether it has one event to send or many. The pause is
+    /// of the order of that work, behind which the next change would have to queue anyway.
+    static func pause(afterWaking watchers: Int) -> Duration? {
+        watchers < 64 ? nil : min(.microseconds(25) * watchers, .milliseconds(50))
     }
 
     /// Adds changes to the window and wakes the interested watchers. A progress notification wakes all of them.
-    private func fanOut(_ batch: StoreWatchBatch) {
+    /// - Returns: the number of watchers that were woken.
+    private func fanOut(_ batch: StoreWatchBatch) -> Int {
         let events = batch.events.map { WatchCacheEvent($0, codec: self.codec) }
-        let fields = self.state.withLock { $0.waiters.fields }
-        var concerned: Set<WatchInterest>? = events.isEmpty ? nil : []
+        let attributes = self.state.withLock { $0.waiters.attributes }
+        var concerned: Set<WatchInterest>? = []
         for event in events {
-            guard let interests = event.interests(fields: fields) else {
+            guard let interests = event.interests(in: attributes) else {
                 concerned = nil
                 break
             }
@@ -85,13 +100,15 @@ final class WatchCache: Sendable {
         let (waiters, passed) = self.state.withLock { state in
             let passed = state.window?.revision
             state.window?.append(events, revision: batch.revision)
-            // A watcher that has arrived meanwhile with another field was not considered, so all are woken.
-            guard let concerned, state.waiters.fields.isSubset(of: fields) else {
+            if events.isEmpty { return (state.waiters.removeAll(), passed) }
+            // A watcher that has arrived meanwhile with another attribute was not considered, so all are woken.
+            guard let concerned, state.waiters.attributes == attributes else {
                 return (state.waiters.takeAll(), passed)
             }
             return (state.waiters.take(concerned), passed)
         }
         for waiter in waiters { waiter.resume(returning: passed) }
+        return waiters.count
     }
 
     private func reset() {
@@ -154,7 +171,7 @@ final class WatchCache: Sendable {
         after cursor: Int64,
         _ interest: WatchInterest = .everything,
         isForClient: Bool = false
-    ) async throws -> (events: ArraySlice<WatchCacheEvent>, revision: Int64) {
+    ) async throws -> (events: [WatchCacheEvent], revision: Int64) {
         var cursor = cursor
         var isConfirmed = false
         while true {

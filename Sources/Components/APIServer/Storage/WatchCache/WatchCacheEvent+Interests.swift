@@ -4,20 +4,22 @@ internal import Wire
 
 extension WatchCacheEvent {
     /// Returns every watch interest that this change matches; nil if that cannot be determined.
-    /// - Parameter fields: the fields that watchers are interested in.
-    func interests(fields: Set<String>) -> [WatchInterest]? {
-        var interests: [WatchInterest] = [.everything, .key(self.key)]
-        if let slash = self.key.lastIndex(of: UInt8(ascii: "/")) {
-            interests.append(.keys(prefix: Array(self.key[...slash])))
-        }
-        guard !fields.isEmpty else { return interests }
+    /// - Parameter attributes: the attributes that watchers are interested in.
+    func interests(in attributes: WatchWaiters.Attributes) -> [WatchInterest]? {
+        let prefix = self.key.lastIndex(of: UInt8(ascii: "/")).map { Array(self.key[...$0]) } ?? []
+        var interests: [WatchInterest] = [.everything, .key(self.key), .keys(prefix: prefix)]
+        guard attributes.hasLabels || !attributes.fields.isEmpty else { return interests }
         guard self.change.isCreation || self.previousValue != nil else { return nil }
         do {
-            for object in [try self.current(), try self.previous()] {
-                guard let object else { continue }
-                for field in fields {
-                    guard let text = self.definition.selectableText(of: field, in: object) else { continue }
-                    interests.append(.field(field, value: text))
+            for value in [self.currentValue, self.previousValue] {
+                guard let value else { continue }
+                for field in attributes.fields {
+                    interests.append(.field(field, value: try self.text(of: field, in: value, as: self.definition)))
+                }
+                guard attributes.hasLabels else { continue }
+                for (label, text) in try self.labels(of: value) {
+                    interests.append(.label(label, value: text, prefix: nil))
+                    interests.append(.label(label, value: text, prefix: prefix))
                 }
             }
         } catch {

@@ -1,4 +1,3 @@
-internal import APIRules
 internal import KubernetesAPI
 internal import NIOCore
 internal import Store
@@ -8,18 +7,19 @@ internal import Wire
 /// One change of one object, shared by all who watch it: decoded at most once, encoded once per form.
 final class WatchCacheEvent: Sendable {
     /// The cache key of an event's encoding.
-    struct EncodingKey: Hashable {
+    struct EncodingKey: Equatable {
         var type: WatchEventType
         var representation: Representation
-        var apiVersion: String
-        /// The schema that defaults come from.
-        var custom: CustomKind?
+        /// The kind in the version that is served. Each version of a custom resource has events of its own.
+        var schema: MessageSchema
     }
 
     private struct Cache {
-        var current: Message?
-        var previous: Message?
-        var encodings: [EncodingKey: ByteBuffer] = [:]
+        // These hold so few elements that a search is quicker than hashing. Revisions tell the two objects apart.
+        var objects: [(revision: Int64, object: Message)] = []
+        var labels: [(revision: Int64, labels: [String: String])] = []
+        var texts: [(revision: Int64, field: String, text: String)] = []
+        var encodings: [(key: EncodingKey, bytes: ByteBuffer)] = []
         /// True once decoded and encoded forms are no longer cached.
         var isReleased = false
     }
@@ -53,32 +53,56 @@ final class WatchCacheEvent: Sendable {
         self.cache.withLock { $0 = Cache(isReleased: true) }
     }
 
-    private func keep(_ change: (inout Cache) -> Void) {
-        self.cache.withLock { if !$0.isReleased { change(&$0) } }
+    /// Returns what `find` finds in the cache; otherwise makes it outside of the lock, and keeps it.
+    private func cached<Derived: Sendable>(
+        _ find: (Cache) -> Derived?,
+        make: () throws -> Derived,
+        keep: (inout Cache, Derived) -> Void
+    ) rethrows -> Derived {
+        if let found = self.cache.withLock({ find($0) }) { return found }
+        let made = try make()
+        self.cache.withLock { if !$0.isReleased { keep(&$0, made) } }
+        return made
     }
 
-    func current() throws -> Message? {
-        guard let value = self.currentValue else { return nil }
-        if let message = self.cache.withLock({ $0.current }) { return message }
-        let message = try self.codec.decode(value)
-        self.keep { $0.current = message }
-        return message
-    }
+    func current() throws -> Message? { try self.currentValue.map(self.decode) }
 
     /// Returns the object before the change, with the change's revision, as `DELETED` events carry it.
-    func previous() throws -> Message? {
-        guard let value = self.previousValue else { return nil }
-        if let message = self.cache.withLock({ $0.previous }) { return message }
-        let message = try self.codec.decode(value, revision: self.revision)
-        self.keep { $0.previous = message }
-        return message
+    func previous() throws -> Message? { try self.previousValue.map(self.decode) }
+
+    private func decode(_ value: StoredValue) throws -> Message {
+        try self.cached(
+            { $0.objects.first { $0.revision == value.modRevision }?.object },
+            make: { try self.codec.decode(value, revision: self.revision) },
+            keep: { $0.objects.append((value.modRevision, $1)) }
+        )
+    }
+
+    /// The labels of `currentValue` or `previousValue`.
+    func labels(of value: StoredValue) throws -> [String: String] {
+        try self.cached(
+            { $0.labels.first { $0.revision == value.modRevision }?.labels },
+            make: { try self.codec.labels(of: value) },
+            keep: { $0.labels.append((value.modRevision, $1)) }
+        )
+    }
+
+    /// A field of `currentValue` or `previousValue`. One name means the same in all versions of a built-in kind.
+    /// - Parameter definition: the resource in the version that has the field.
+    func text(of field: SelectedField, in value: StoredValue, as definition: ResourceDefinition) throws -> String {
+        try self.cached(
+            { $0.texts.first { $0.revision == value.modRevision && $0.field == field.name }?.text },
+            make: { try field.text(in: value.value, of: definition) { try self.decode(value) } },
+            keep: { $0.texts.append((value.modRevision, field.name, $1)) }
+        )
     }
 
     /// Returns the encoding for `key`, which the first caller makes and later ones share.
     func encoding(_ key: EncodingKey, _ make: () throws -> ByteBuffer) rethrows -> ByteBuffer {
-        if let bytes = self.cache.withLock({ $0.encodings[key] }) { return bytes }
-        let bytes = try make()
-        self.keep { $0.encodings[key] = bytes }
-        return bytes
+        try self.cached(
+            { $0.encodings.first { $0.key == key }?.bytes },
+            make: make,
+            keep: { $0.encodings.append((key, $1)) }
+        )
     }
 }

@@ -9,7 +9,6 @@ final class WatchCaches: Sendable {
     /// Interval at which the caches of watched resources advance to the store's revision, for bookmarks, and age. A
     /// change thus stays for 80 s at least, where kube-apiserver keeps it for 75 s.
     private static let progressInterval = Duration.seconds(20)
-    private static let pauseAfterFailure = Duration.milliseconds(200)
 
     private struct CacheKey: Hashable {
         var prefix: String
@@ -84,11 +83,7 @@ final class WatchCaches: Sendable {
                 }
             }
             for await watchCache in self.started {
-                group.addTask {
-                    await watchCache.run(logger: self.logger) {
-                        try await self.clock.sleep(for: Self.pauseAfterFailure)
-                    }
-                }
+                group.addTask { await watchCache.run(logger: self.logger, clock: self.clock) }
             }
             group.cancelAll()
         }

@@ -7,5 +7,7 @@ enum WatchInterest: Hashable, Sendable {
     /// One object.
     case key([UInt8])
     /// Objects that have, or had, this value in a field.
-    case field(String, value: String)
+    case field(SelectedField, value: String)
+    /// Objects that have, or had, this label. The prefix is that of their namespace, or nil for all namespaces.
+    case label(String, value: String, prefix: [UInt8]?)
 }

@@ -3,13 +3,18 @@ struct WatchWaiters {
     /// A waiting watcher, resumed with the revision up to which nothing of interest happened.
     typealias Waiter = CheckedContinuation<Int64?, Never>
 
+    /// The parts of an object that must be read to find its waiters.
+    struct Attributes: Equatable {
+        var fields: Set<SelectedField> = []
+        var hasLabels = false
+    }
+
     private var waiters: [WatchInterest: [UInt64: Waiter]] = [:]
     private var interests: [UInt64: WatchInterest] = [:]
-    private var fieldCounts: [String: Int] = [:]
     private var lastID: UInt64 = 0
 
-    /// The fields that somebody is interested in.
-    var fields: Set<String> { Set(self.fieldCounts.keys) }
+    /// The attributes of interest since `removeAll()`. They outlast their waiters, which mostly come back at once.
+    private(set) var attributes = Attributes()
 
     mutating func makeID() -> UInt64 {
         self.lastID += 1
@@ -21,14 +26,14 @@ struct WatchWaiters {
             preconditionFailure("waiter \(id) waits for \(interest) and for \(other)")
         }
         self.waiters[interest, default: [:]][id] = waiter
-        if case .field(let field, _) = interest { self.fieldCounts[field, default: 0] += 1 }
+        if case .field(let field, _) = interest { self.attributes.fields.insert(field) }
+        if case .label = interest { self.attributes.hasLabels = true }
     }
 
     /// Removes and returns a waiter; nil if it is no longer waiting.
     mutating func take(id: UInt64) -> Waiter? {
         guard let interest = self.interests.removeValue(forKey: id) else { return nil }
         defer { if self.waiters[interest]?.isEmpty == true { self.waiters[interest] = nil } }
-        self.forgetFields(of: interest, count: 1)
         return self.waiters[interest]?.removeValue(forKey: id)
     }
 
@@ -37,7 +42,6 @@ struct WatchWaiters {
         wanted.flatMap { interest -> [Waiter] in
             guard let found = self.waiters.removeValue(forKey: interest) else { return [] }
             for id in found.keys { self.interests[id] = nil }
-            self.forgetFields(of: interest, count: found.count)
             return Array(found.values)
         }
     }
@@ -46,15 +50,13 @@ struct WatchWaiters {
         defer {
             self.waiters = [:]
             self.interests = [:]
-            self.fieldCounts = [:]
         }
         return self.waiters.values.flatMap(\.values)
     }
 
-    private mutating func forgetFields(of interest: WatchInterest, count: Int) {
-        guard case .field(let field, _) = interest else { return }
-        let known = self.fieldCounts[field] ?? 0
-        precondition(known >= count, "\(count) waiters for \(field) leave, but \(known) were counted")
-        self.fieldCounts[field] = known > count ? known - count : nil
+    /// Removes and returns all waiters, and forgets their attributes.
+    mutating func removeAll() -> [Waiter] {
+        self.attributes = Attributes()
+        return self.takeAll()
     }
 }

@@ -60,16 +60,19 @@ final class NodePods: Sendable {
 
     /// Follows the store until the task is cancelled.
     func run() async {
-        await self.follower.run { all in
-            let pods = all.mapValues { Pod(CoreV1.Pod(underlying: $0)) }
+        await self.follower.run(keeping: self.pod) { pods in
             self.index.withLock { index in
                 index = Index()
                 for (key, pod) in pods { index.set(key, pod) }
             }
-        } change: { key, object in
-            let pod = object.flatMap { Pod(CoreV1.Pod(underlying: $0)) }
+        } change: { key, pod in
             self.index.withLock { $0.set(key, pod) }
         }
+    }
+
+    /// Nil for a pod without a node, which is not even decoded.
+    private func pod(_ value: StoredValue) throws -> Pod? {
+        try self.byNode.text(of: value).isEmpty ? nil : Pod(CoreV1.Pod(underlying: self.byNode.codec.decode(value)))
     }
 
     /// True if a pod on the node satisfies the predicate. A node may request a pod's objects before the pod reaches
@@ -82,8 +85,7 @@ final class NodePods: Sendable {
         let revisions = Dictionary(known.map { ($0.key, $0.pod.revision) }) { $1 }
         // Only changes are examined, because this runs for each pod that starts.
         for value in try await self.byNode.find(node).values where revisions[value.key] != value.modRevision {
-            let pod = Pod(CoreV1.Pod(underlying: try self.byNode.codec.decode(value)))
-            if let pod, pod.namespace == namespace, isSuch(pod) { return true }
+            if let pod = try self.pod(value), pod.namespace == namespace, isSuch(pod) { return true }
         }
         return false
     }
