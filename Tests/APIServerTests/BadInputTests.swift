@@ -94,6 +94,15 @@ struct BadInputTests {
                 #expect(answer["kind"] == "Status")
                 #expect(answer["apiVersion"] == "v1")
             }
+            for path in [
+                "/api/v1/namespaces/default/namespaces", "/api/v1/namespaces/default/namespaces/kube-public",
+                "/api/v1/namespaces/default/componentstatuses", "/api/v1/namespaces/default/status/more",
+                "/apis/authentication.k8s.io/v1/namespaces/default/tokenreviews", "/api/v1/bindings",
+                "/api/v1/watch/namespaces/default/pods/none/proxy/page",
+            ] {
+                let answer = try await server.send("GET", path)
+                #expect(answer["message"] == "the server could not find the requested resource", "\(path)")
+            }
             #expect(try await server.send("POST", self.configMaps + "/a", "{}").status == 405)
             #expect(try await server.send("DELETE", "/api/v1/configmaps").status == 405)
             #expect(try await server.send("PUT", self.configMaps, "{}").status == 405)

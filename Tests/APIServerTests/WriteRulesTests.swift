@@ -132,6 +132,10 @@ struct WriteRulesTests {
             _ = try await self.makePod(server, "p")
             let path = "/api/v1/namespaces/default/pods/p"
             let binding = #"{"metadata":{"name":"p"},"target":{"kind":"Node","name":"n"}}"#
+            for (field, status) in [(#""resourceVersion":"1""#, 409), (#""namespace":"kube-public""#, 400)] {
+                let body = #"{"metadata":{"name":"p",\#(field)},"target":{"name":"n"}}"#
+                #expect(try await server.send("POST", path + "/binding", body).status == status)
+            }
             let bound = try await server.send("POST", path + "/binding", binding)
             #expect(bound.status == 201)
             #expect(bound["status"] == "Success")

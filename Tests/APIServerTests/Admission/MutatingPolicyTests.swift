@@ -2,16 +2,19 @@ import Core
 import Documents
 import TestSupport
 import Testing
+import Transport
 
 /// What the transcript `policies` cannot show: policies beside webhooks, limits, and metrics.
 struct MutatingPolicyTests {
-    private static func install(_ name: String, value: String, on server: TestServer) async throws {
+    private static func install(_ name: String, at field: String = "/data/log", value: String, on server: TestServer)
+        async throws
+    {
         let path = "/apis/admissionregistration.k8s.io/v1/mutatingadmissionpolic"
         let policy = """
             {"metadata":{"name":"\(name)"},"spec":{"reinvocationPolicy":"IfNeeded","matchConstraints":{"resourceRules":
             [{"operations":["CREATE"],"apiGroups":[""],"apiVersions":["v1"],"resources":["configmaps"],
             "resourceNames":["\(name)"]}]},"mutations":[{"patchType":"JSONPatch","jsonPatch":
-            {"expression":"[JSONPatch{op: 'add', path: '/data/log', value: \(value)}]"}}]}}
+            {"expression":"[JSONPatch{op: 'add', path: '\(field)', value: \(value)}]"}}]}}
             """
         try await server.make(path + "ies", policy)
         try await server.make(path + "ybindings", #"{"metadata":{"name":"\#(name)"},"spec":{"policyName":"\#(name)"}}"#)
@@ -40,6 +43,14 @@ struct MutatingPolicyTests {
                     #"mutating_admission_policy_check_total{error_type="no_error",policy="a",policy_binding="a"}"#
                 #expect(try await server.send("GET", "/metrics").text.contains(series))
             }
+        }
+    }
+
+    @Test func unreadableManagedFieldsAreNotTaken() async throws {
+        try await TestServer.run { server in
+            try await Self.install("a", at: "/metadata/managedFields/0/operation", value: "'Other'", on: server)
+            try await eventually { try await Self.write("a", to: server).headers.first("warning") != nil }
+            #expect(try await Self.write("a", to: server).text.contains(#""operation":"Update""#))
         }
     }
 

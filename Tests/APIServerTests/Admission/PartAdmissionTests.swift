@@ -32,9 +32,9 @@ struct PartAdmissionTests {
                 $0.serviceAccountKey = key
             } _: { server in
                 try await server.make(Self.core + "serviceaccounts", #"{"metadata":{"name":"default"}}"#)
-                for name in ["bound", "evicted"] { try await server.make(Self.pods, Self.pod(name)) }
+                for name in ["bound", "other", "evicted"] { try await server.make(Self.pods, Self.pod(name)) }
                 try await server.make(Self.core + "serviceaccounts", #"{"metadata":{"name":"bot"}}"#)
-                let resources = #""pods","pods/binding","pods/eviction","serviceaccounts/token""#
+                let resources = #""bindings","pods","pods/binding","pods/eviction","serviceaccounts/token""#
                 let entry = hooks.entry("/all", resources: resources)
                 try await server.install("validatingwebhookconfigurations", "h", [entry])
                 try await server.wait(for: hooks) {
@@ -56,6 +56,10 @@ struct PartAdmissionTests {
                 #expect(binding["subResource"] == "binding")
                 #expect(binding["name"] == "bound")
                 #expect(binding["object"]?["target"]?["name"] == "n")
+                let direct = try await ask("bindings", #"{"metadata":{"name":"other"},"target":{"name":"n"}}"#)
+                #expect(direct["resource"] == ["group": "", "version": "v1", "resource": "bindings"])
+                #expect(direct["name"] == "other")
+                #expect(direct["object"]?["metadata"]?["namespace"] == "default")
                 let eviction = try await ask("pods/evicted/eviction", Self.eviction("evicted"))
                 #expect(eviction["kind"] == Self.kind("policy", "v1", "Eviction"))
                 #expect(eviction["requestKind"] == Self.kind("policy", "v1", "Eviction"))

@@ -105,13 +105,18 @@ final class ResourceCall: Sendable {
     /// Checks the UID precondition of a write, if it has one.
     /// - Parameter stored: the UID of the object at the path; "" where there is none.
     func requireUID(_ uid: String, stored: String) throws(StatusError) {
-        guard !uid.isEmpty, uid != stored else { return }
+        try self.require("UID", uid, stored: stored)
+    }
+
+    /// Checks a precondition on a field of the metadata, unless `wanted` is empty.
+    func require(_ field: String, _ wanted: String, stored: String) throws(StatusError) {
+        guard !wanted.isEmpty, wanted != stored else { return }
         let key = String(decoding: self.codec.keys.key(namespace: self.namespace, name: self.name), as: UTF8.self)
         throw .conflict(
             self.groupResource,
             self.name,
             "StorageError: invalid object, Code: 4, Key: \(key), ResourceVersion: 0, AdditionalErrorMsg: "
-                + "Precondition failed: UID in precondition: \(uid), UID in object meta: \(stored)"
+                + "Precondition failed: \(field) in precondition: \(wanted), \(field) in object meta: \(stored)"
         )
     }
 }

@@ -1,3 +1,6 @@
+internal import APIRules
+internal import KubernetesAPI
+
 /// A request's attributes, parsed from its method, path and query, for authorization, metrics and routing.
 struct RequestInfo: Hashable, Sendable {
     /// The decoded path without its query.
@@ -51,6 +54,20 @@ struct RequestInfo: Hashable, Sendable {
     /// True if the query's selectors are part of the authorization decision.
     var takesSelectors: Bool {
         !self.isWatchPath && ["list", "watch", "deletecollection"].contains(self.verb)
+    }
+
+    /// True if the resource has a path of this form. No other may be served, because it was authorized as something
+    /// else: for a namespace that does not contain the object, or as a watch.
+    func isPath(of definition: ResourceDefinition) -> Bool {
+        guard self.subresource.isEmpty || !self.isWatchPath else { return false }
+        // Kubernetes ignores what follows the subresource of a custom resource.
+        guard self.remainder.isEmpty || self.subresource == "proxy" || definition.custom != nil else { return false }
+        if self.namespace.isEmpty {
+            return !definition.isNamespaced || (self.name.isEmpty && definition.verbs.contains(.list))
+        }
+        // A Namespace counts as being inside itself.
+        return definition.isNamespaced
+            || (self.group.isEmpty && self.resource == "namespaces" && self.name == self.namespace)
     }
 
     private mutating func readResource(_ segments: [String]) {

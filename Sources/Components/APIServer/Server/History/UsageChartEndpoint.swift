@@ -15,9 +15,7 @@ struct UsageChartEndpoint: Sendable {
             throw StatusError(.notFound, "this cluster records no charts, because history.usageCharts is false")
         }
         let info = request.info
-        guard definition.isNamespaced ? !info.namespace.isEmpty || info.name.isEmpty : info.namespace.isEmpty else {
-            throw StatusError.unknownPath
-        }
+        guard info.isPath(of: definition) else { throw StatusError.unknownPath }
         let selector = try ObjectSelector(request, definition, namespace: info.namespace, name: info.name)
         guard let storage = definition.isNamespaced ? self.stored.of(CoreV1.Pod.self) : self.stored.of(CoreV1.Node.self)
         else { throw StatusError.unknownPath }

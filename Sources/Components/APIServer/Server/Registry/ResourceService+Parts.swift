@@ -17,6 +17,8 @@ extension ResourceService {
             old: old?.underlying,
             isDryRun: isDryRun
         )
+        // A policy may rely on the object's namespace.
+        if old == nil { try call.placeInNamespace(&attributes.object) }
         try await self.admission.admit(&attributes)
         try await self.admission.validate(&attributes)
         return T(underlying: attributes.object)

@@ -43,10 +43,7 @@ final class ResourceService: Sendable {
         let info = request.info
         let name = GroupVersionResource(group: info.group, version: info.version, resource: info.resource)
         guard let definition = self.resources.resource(name) else { throw StatusError.unknownPath }
-        // A namespace in the path of a cluster-scoped resource, or an object without one: no such path.
-        let hasNamespace = !info.namespace.isEmpty && info.resource != "namespaces"
-        guard definition.isNamespaced || !hasNamespace else { throw StatusError.unknownPath }
-        guard !definition.isNamespaced || hasNamespace || info.name.isEmpty else { throw StatusError.unknownPath }
+        guard info.isPath(of: definition) else { throw StatusError.unknownPath }
         guard let codec = self.stored.codec(of: definition) else { throw StatusError.unknownPath }
         let faults = NameRules.pathSegment(info.name)
         guard faults.isEmpty else {

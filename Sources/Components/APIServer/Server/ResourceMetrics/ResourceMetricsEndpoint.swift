@@ -17,10 +17,7 @@ struct ResourceMetricsEndpoint: Sendable {
 
     func respond(_ request: ServerRequest, _ definition: ResourceDefinition) async throws -> ServerResponse {
         let info = request.info
-        let isPlaced = !info.namespace.isEmpty
-        guard info.subresource.isEmpty, definition.isNamespaced ? isPlaced || info.name.isEmpty : !isPlaced else {
-            throw StatusError.unknownPath
-        }
+        guard info.subresource.isEmpty else { throw StatusError.unknownPath }
         guard let verb = Verb(rawValue: info.verb), definition.verbs.contains(verb) else {
             throw StatusError.methodNotAllowed
         }

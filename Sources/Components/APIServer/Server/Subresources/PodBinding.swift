@@ -6,10 +6,12 @@ internal import Wire
 struct PodBinding: Sendable {
     let service: ResourceService
 
-    func bind(_ binding: CoreV1.Binding, _ call: ResourceCall) async throws {
+    /// Admits a Binding and applies it. As in Kubernetes, its labels and annotations are copied without validation.
+    func bind(_ asked: CoreV1.Binding, _ call: ResourceCall) async throws {
+        let binding = try await self.service.admitted(asked, call, isDryRun: call.isDryRun())
         let name = binding.metadata.name
         // The request was authorized for the pod of its path.
-        guard call.name.isEmpty || name == call.name else {
+        guard name == call.name else {
             throw StatusError.badRequest("name in URL does not match name in Binding object")
         }
         guard !binding.target.name.isEmpty else {
@@ -36,6 +38,8 @@ struct PodBinding: Sendable {
         _ = try await self.service.objects(of: podCall)
             .update(namespace: call.namespace, name: name, isDryRun: isDryRun) { object in
                 try podCall.requireUID(binding.metadata.uid, stored: object.objectMeta.uid)
+                let version = binding.metadata.resourceVersion
+                try podCall.require("ResourceVersion", version, stored: object.objectMeta.resourceVersion)
                 return .write(try self.assign(CoreV1.Pod(underlying: object), by: binding, name: name).underlying)
             }
     }

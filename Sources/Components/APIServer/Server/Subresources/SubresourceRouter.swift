@@ -41,6 +41,7 @@ final class SubresourceRouter: Sendable {
         guard let definition = self.service.resources.resource(name), definition.storagePrefix == nil else {
             return nil
         }
+        guard info.isPath(of: definition) else { throw StatusError.unknownPath }
         if definition.schema == CoreV1.ComponentStatus.schema {
             return try await self.components.respond(request, definition)
         }
@@ -53,7 +54,15 @@ final class SubresourceRouter: Sendable {
         let call = try self.service.internalCall(CoreV1.Pod.self, namespace: info.namespace, name: "", for: request)
         let body = try await RequestBody.decode(request, as: definition.schema)
         if let binding = body.object.as(CoreV1.Binding.self) {
-            try await PodBinding(service: self.service).bind(binding, call)
+            let named = ResourceCall(
+                definition: definition,
+                codec: call.codec,
+                request: request,
+                namespace: info.namespace,
+                name: binding.metadata.name,
+                subresource: ""
+            )
+            try await PodBinding(service: self.service).bind(binding, named)
             return Self.created(representation)
         }
         guard let reviewed = try await self.reviews.review(body.object, request) else { throw StatusError.unknownPath }
@@ -92,9 +101,7 @@ final class SubresourceRouter: Sendable {
             )
         case "binding":
             let body = try await RequestBody.decode(call.request, as: CoreV1.Binding.schema)
-            let asked = CoreV1.Binding(underlying: body.object)
-            let binding = try await self.service.admitted(asked, call, isDryRun: call.isDryRun())
-            try await PodBinding(service: self.service).bind(binding, call)
+            try await PodBinding(service: self.service).bind(CoreV1.Binding(underlying: body.object), call)
             return Self.created(representation)
         case "eviction":
             let body = try await RequestBody.decode(call.request, as: PolicyV1.Eviction.schema)
