@@ -30,4 +30,15 @@ package struct ProxyConfiguration: Sendable {
         self.podRanges = podRanges
         self.nodePodRanges = nodePodRanges
     }
+
+    /// The settings for `/flagz`. That page needs no credentials, so it must not show those of the whole process.
+    var flags: ProcessFlags {
+        let ranges = self.podRanges.map { "--cluster-cidr=\($0)" } + self.nodePodRanges.map { "--node-cidr=\($0)" }
+        let others = [
+            "--hostname-override=\(self.nodeName)", "--table=\(self.tableName)",
+            "--healthz-port=\(self.healthPort ?? 0)", "--metrics-port=\(self.metricsPort ?? 0)",
+            "--metrics-address=\(self.metricsAddress)",
+        ]
+        return ProcessFlags(arguments: ranges + others)
+    }
 }

@@ -107,6 +107,7 @@ package final class ServiceProxy: Sendable {
         let pages = ComponentPages(
             name: "kube-proxy",
             paths: ["/healthz", "/metrics", "/proxyMode"],
+            flags: self.configuration.flags,
             clock: self.clock
         )
         await servers.serve(port, host: self.configuration.metricsAddress) { path, request in

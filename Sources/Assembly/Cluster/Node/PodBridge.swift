@@ -40,14 +40,20 @@ struct PodBridge {
     /// Routes further Service ranges to the bridge where the machine has no route to them, and removes former ones.
     func route(_ ranges: Set<CIDR>, dropping former: Set<CIDR>) async throws {
         guard !ranges.isEmpty || !former.isEmpty, if_nametoindex(self.name) != 0 else { return }
-        // A ServiceCIDR may repeat the range of the pods, whose route has to stay.
-        for range in former.subtracting(self.options.nodePodRanges)
-        where try KernelRoutes.destinations(range.family, link: self.name).contains(range) {
-            try await Self.ip("route", "delete", range.description, "dev", self.name)
-        }
-        for range in ranges {
-            guard let first = range.address(at: 1), first.isGlobalUnicast, first.localSource == nil else { continue }
-            try await Self.ip("route", "replace", range.description, "dev", self.name)
+        // A ServiceCIDR may repeat the pods' range or the link-local one, whose routes have to stay.
+        for range in ranges.union(former).subtracting(self.options.nodePodRanges) {
+            guard let first = range.address(at: 1), first.isGlobalUnicast else { continue }
+            let isWanted = ranges.contains(range)
+            if isWanted, first.localSource != nil { continue }
+            guard try KernelRoutes.destinations(range.family, link: self.name).contains(range) != isWanted else {
+                continue
+            }
+            if isWanted {
+                // With the highest metric, it neither replaces nor precedes a route of the machine to the same range.
+                try await Self.ip("route", "add", range.description, "dev", self.name, "metric", "\(UInt32.max)")
+            } else {
+                try await Self.ip("route", "delete", range.description, "dev", self.name)
+            }
         }
     }
 

@@ -24,6 +24,7 @@ until_true ask -f -H "$token" https://192.0.2.1:10257/flagz
 until_true ask -f -H "$token" https://192.0.2.1:10259/flagz
 until_true sh -c 'curl -s 192.0.2.1:10249/flagz | grep -x metrics-address=0.0.0.0'
 echo "== access"
+curl -s 192.0.2.1:10249/flagz | grep -e -dir=
 for port in 10257 10259; do
     url=https://192.0.2.1:$port
     ask $url/healthz; echo

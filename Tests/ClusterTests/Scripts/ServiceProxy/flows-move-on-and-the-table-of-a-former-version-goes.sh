@@ -36,5 +36,8 @@ YAML
 k wait servicecidr/more --for condition=Ready --timeout 2m >/dev/null; k delete servicecidr more --wait=false >/dev/null
 k wait servicecidr/more --for condition=Ready=False --timeout 2m >/dev/null; k get ip 10.32.0.7 --no-headers
 eventually ask 10.32.0.7 7
+# The route gives way to a network that the machine joins later.
+ip address add 10.32.1.1/16 dev up0; until_true prints '' ip route show 10.32.0.0/24 || echo "the network is hidden"
+ip address delete 10.32.1.1/16 dev up0; until_true ip route get 10.32.0.7 || echo "the route is not back"
 k delete service echo >/dev/null; until_true prints '' ip route show 10.32.0.0/24 && k get servicecidrs -o name
 echo "== reset"; nft add table ip $table; $M reset $F >/dev/null; nft list ruleset
