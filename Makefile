@@ -5,9 +5,9 @@ SHELL := /bin/bash
 export PATH := /opt/swift/usr/bin:/usr/local/sbin:/usr/sbin:/sbin:$(PATH)
 
 # What building and running take, and what the tests and benchmarks try Martlet against.
-RUN_PACKAGES := runc containernetworking-plugins nftables iptables iproute2 haproxy ca-certificates tzdata
+RUN_PACKAGES := crun runc containernetworking-plugins nftables iptables iproute2 haproxy ca-certificates tzdata
 PACKAGES := libnghttp2-dev libprotobuf-c-dev protobuf-c-compiler protobuf-compiler libprotobuf-dev liblmdb-dev libarchive-dev libcrypt-dev zlib1g-dev \
-    libyaml-dev libsystemd-dev libtomlplusplus-dev libjemalloc2 pkg-config python3 crun busybox-static $(RUN_PACKAGES)
+    libyaml-dev libsystemd-dev libtomlplusplus-dev libjemalloc2 pkg-config python3 busybox-static $(RUN_PACKAGES)
 PEERS := conntrack etcd-client etcd-server containerd skopeo docker-registry curl jq procps python3-websockets wrk wireguard-go wireguard-tools apparmor \
     openssl python3-venv shellcheck dbus-daemon tinyproxy-bin chromium chromium-driver python3-selenium fonts-inter
 # Clients that Debian does not have in the versions that tests need (Tests/Testing/TestTools.swift).
@@ -219,19 +219,23 @@ bench: release-bench ## Print what the release build costs and how fast it is; i
 bench-store: peers release-bench ## Print this store's costs and rates beside those of Debian's etcd; QUICK=1 for a short look.
 	.build/release/martlet-bench store $(if $(QUICK),--seconds 1 --restart-keys 100000 --failovers 1,--seconds 10)
 
-bench-api: release-bench ## Print this API server's costs and rates, and those of KUBECONFIG's server (its process: PID) beside them.
-	.build/release/martlet-bench api --seconds $(if $(QUICK),1,5) \
-	    $(if $(KUBECONFIG),--kubeconfig $(KUBECONFIG)) $(if $(PID),--pid $(PID))
+# The flags that bench-api and bench-node share. FLAGS sets sizes, which martlet-bench lists with --help.
+COMPARISON = $(if $(KUBERNETES),--kubernetes-programs $(KUBERNETES)) $(if $(FORMER),--former $(FORMER)) \
+    $(if $(ROUNDS),--rounds $(ROUNDS)) $(if $(ROWS),--rows $(ROWS)) --results .build/$@.tsv $(FLAGS)
+
+bench-api: peers release-bench ## Print this API server's costs and rates, beside those of the programs in KUBERNETES=directory and of the martlet FORMER.
+	.build/release/martlet-bench api $(if $(QUICK),--seconds 0.3 --pods 1000 --large 50 --crowd 1000) \
+	    $(if $(KUBECONFIG),--kubeconfig $(KUBECONFIG)) $(if $(PID),--pid $(PID)) $(COMPARISON)
 
 bench-scheduler: release-bench ## Print the scheduler's rates and costs on NODES hollow nodes, and beside them those of process PID on KUBECONFIG's server.
 	.build/release/martlet-bench scheduler $(if $(NODES),--nodes $(NODES)) \
 	    $(if $(PID),--kubeconfig $(KUBECONFIG) --pid $(PID))
 
-bench-scale: release-bench ## Print the time and memory that the control plane needs for 50,000 pods on 5,000 hollow nodes.
-	.build/release/martlet-bench scale $(if $(QUICK),--nodes 500 --deployments 50)
+bench-scale: release-bench ## Print the control plane's costs and latencies with 5,000 hollow nodes and 150,000 pods; QUICK=1 for a tenth, FLAGS=--help for more.
+	.build/release/martlet-bench scale $(if $(QUICK),--nodes 500 --seconds 30) $(FLAGS)
 
-bench-node: peers release-bench ## Print this runtime's costs and times beside those of Debian's containerd, and a whole node's.
-	$(SUDO) .build/release/martlet-bench node --pods $(if $(QUICK),5,50)
+bench-node: peers release-bench ## Print the costs and times of a node and its runtime, beside those of containerd, the programs in KUBERNETES=directory and the martlet FORMER.
+	$(SUDO) .build/release/martlet-bench node $(if $(QUICK),--pods 5 --cri-together 10 --pulls 1) $(COMPARISON)
 
 bench-cli: test-deps release ## Print the time and memory that mctl needs beside kubectl, and what the dashboard costs; QUICK=1 spares the idle minutes.
 	$(call install,time)

@@ -14,6 +14,7 @@ internal import Wire
 /// directories of its own.
 final class BenchCluster {
     let directory: String
+    private let stateDirectory: String
     private let program: String
     private var process: ServerProcess?
     private let kubeconfig: String
@@ -22,9 +23,10 @@ final class BenchCluster {
     let sampleImage = SampleImage.name
 
     /// - Parameter program: another build of martlet; nil for the measured one.
-    init(program: String? = nil) throws {
+    init(program: String? = nil, stateDirectory: String? = nil) throws {
         self.program = program ?? MeasuredProgram.path
         self.directory = try ServerProcess.makeDirectory(for: "bench")
+        self.stateDirectory = stateDirectory ?? self.directory + "/state"
         self.kubeconfig = self.directory + "/kubeconfig"
     }
 
@@ -32,7 +34,7 @@ final class BenchCluster {
 
     private var flags: [String] {
         [
-            "--data-dir", self.directory + "/data", "--state-dir", self.directory + "/state",
+            "--data-dir", self.directory + "/data", "--state-dir", self.stateDirectory,
             "--kubeconfig", self.kubeconfig,
         ]
     }
@@ -98,10 +100,11 @@ final class BenchCluster {
         } ?? false
     }
 
+    func images() throws -> ImageStore { try ImageStore(directory: self.directory + "/data/images") }
+
     /// Puts the sample's image into the cluster's store.
     func addSampleImage() async throws {
-        let store = try ImageStore(directory: self.directory + "/data/images")
-        try await SampleImage.ensure(in: store, scratch: self.directory + "/state")
+        try await SampleImage.ensure(in: self.images(), scratch: self.stateDirectory)
     }
 
     func makeClient() throws -> KubernetesClient {

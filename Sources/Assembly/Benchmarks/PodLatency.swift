@@ -8,6 +8,7 @@ struct PodLatency {
     var image: String
     var namespace = "default"
     var resources = CoreV1.ResourceRequirements()
+    var graceSeconds: Int64 = 0
 
     /// Measures pods one at a time; each is deleted before the next is created.
     ///
@@ -23,7 +24,8 @@ struct PodLatency {
         return samples
     }
 
-    private func start(_ name: String) async throws -> (CoreV1.Pod, Duration) {
+    /// Creates a pod, and returns it with the time until it ran.
+    func start(_ name: String) async throws -> (CoreV1.Pod, Duration) {
         let clock = ContinuousClock()
         let selector = "metadata.name=\(name)"
         let list: ObjectList<CoreV1.Pod> = try await self.client.list(
@@ -41,8 +43,8 @@ struct PodLatency {
         throw BenchError(message: "the watch ended before pod \(name) ran")
     }
 
-    /// Measures the time until all of many concurrently created pods are running. They are gone when this returns.
-    func measureTogether(count: Int) async throws -> Duration {
+    /// Measures the time until all of many concurrently created pods are running.
+    func startTogether(count: Int) async throws -> Duration {
         let list: ObjectList<CoreV1.Pod> = try await self.client.list(namespace: self.namespace)
         let options = WatchOptions(resourceVersion: list.resourceVersion)
         let events: WatchStream<CoreV1.Pod> = try await self.client.watch(namespace: self.namespace, options)
@@ -53,17 +55,33 @@ struct PodLatency {
             }
             try await group.waitForAll()
         }
-        var running: [String: CoreV1.Pod] = [:]
+        var running: Set<String> = []
         for try await event in events {
             guard let pod = try Self.running(event) else { continue }
-            running[pod.metadata.name] = pod
+            if pod.metadata.name.hasPrefix("together-") { running.insert(pod.metadata.name) }
             if running.count == count { break }
         }
         let duration = ContinuousClock.now - begin
         try await created
         guard running.count == count else { throw BenchError(message: "the watch ended before all pods ran") }
-        for pod in running.values { try await self.remove(pod) }
         return duration
+    }
+
+    /// Deletes all pods of the namespace, and waits until they are gone.
+    func removeAll() async throws {
+        let list: ObjectList<CoreV1.Pod> = try await self.client.list(namespace: self.namespace)
+        var left = list.items.count
+        guard left > 0 else { return }
+        let options = WatchOptions(resourceVersion: list.resourceVersion)
+        let events: WatchStream<CoreV1.Pod> = try await self.client.watch(namespace: self.namespace, options)
+        for pod in list.items {
+            try await self.client.delete(CoreV1.Pod.self, namespace: self.namespace, name: pod.metadata.name)
+        }
+        for try await event in events {
+            if case .deleted = event { left -= 1 }
+            if left == 0 { return }
+        }
+        throw BenchError(message: "the watch ended before all pods were gone")
     }
 
     /// Returns the event's pod if it is running.
@@ -94,7 +112,7 @@ struct PodLatency {
     }
 
     private func pod(_ name: String) -> CoreV1.Pod {
-        var pod = Self.pod(name, namespace: self.namespace, image: self.image)
+        var pod = Self.pod(name, namespace: self.namespace, image: self.image, graceSeconds: self.graceSeconds)
         pod.spec.containers[0].resources = self.resources
         return pod
     }

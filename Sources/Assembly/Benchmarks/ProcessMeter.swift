@@ -43,6 +43,9 @@ struct ProcessMeter {
         self.sum("Pss", of: "smaps_rollup")
     }
 
+    /// The anonymous part of `proportionalBytes()`.
+    func proportionalAnonymousBytes() -> Int { self.sum("Pss_Anon", of: "smaps_rollup") }
+
     /// The bytes that the processes have caused to be written to a disk so far, which the kernel counts in whole pages.
     func writtenBytes() -> Int { self.meters.reduce(0) { $0 + $1.field("write_bytes", of: "io", unit: 1) } }
 
@@ -50,15 +53,20 @@ struct ProcessMeter {
     func processorTime() -> Duration { self.meters.reduce(.zero) { $0 + $1.ownProcessorTime() } }
 
     private func ownProcessorTime() -> Duration {
-        guard let text = self.read("stat"), let end = text.lastIndex(of: ")") else { return .zero }
-        let fields = text[end...].split(separator: " ")
-        // Fields 14 and 15, in clock ticks; the cut begins with field 2's closing bracket.
-        guard fields.count > 13, let user = Int64(fields[12]), let system = Int64(fields[13]) else { return .zero }
-        return .milliseconds((user + system) * 1000 / Int64(sysconf(Int32(_SC_CLK_TCK))))
+        // This clock counts nanoseconds, and /proc only hundredths of a second.
+        var (clock, time) = (clockid_t(), timespec())
+        guard clock_getcpuclockid(self.pid, &clock) == 0, clock_gettime(clock, &time) == 0 else { return .zero }
+        return .seconds(time.tv_sec) + .nanoseconds(time.tv_nsec)
     }
 
-    /// The total busy time of all CPUs since boot.
+    /// The CPU time so far of everything but this process, with the kernel's threads and processes that have ended.
+    static func timeOfOthers() -> Duration { Self.machineTime() - ProcessMeter(pid: CurrentProcess.id).processorTime() }
+
+    /// The total busy time of all CPUs since boot. Only cgroup v1 has it exactly; /proc/stat has samples.
     static func machineTime() -> Duration {
+        if let exact = Files.line("/sys/fs/cgroup/cpuacct/cpuacct.usage").flatMap({ Int64($0) }) {
+            return .nanoseconds(exact)
+        }
         guard let line = Files.line("/proc/stat")?.split(separator: "\n").first else { return .zero }
         // "cpu", user, nice, system, idle, waiting, interrupts, soft interrupts, in clock ticks.
         let ticks = line.split(separator: " ").dropFirst().compactMap { Int64($0) }

@@ -7,76 +7,81 @@ struct APILoad: Sendable {
     typealias Step = @Sendable (Int) async throws -> Void
 
     let target: APITarget
-    /// The time limit of a row.
-    let duration: Duration
-    /// The number of pods in each list.
-    let podCount: Int
-    /// The number of events that watchers receive.
-    let eventCount: Int
+    let sizes: APISizes
+    var round = 0
 
-    /// The maximum number of objects that a row creates and deletes, over all of its clients.
-    private static let deletesMax = 20_000
+    func inRound(_ round: Int) -> APILoad { APILoad(target: self.target, sizes: self.sizes, round: round) }
+
+    /// Returns a name for an object that no other row or round uses.
+    func name(_ row: APIRow, _ number: Int) -> String { "\(row.name)-\(row.clients)-\(self.round)-\(number)" }
+
+    /// The number of objects that each client creates or deletes. With a time limit instead, the faster server would
+    /// hold more objects in the later rows.
+    func count(_ row: APIRow) -> Int {
+        max(Int(self.sizes.seconds * (row.clients < 50 ? 300 : 1_000)) / row.clients, 1)
+    }
 
     func prepare() async throws {
         for (path, body) in APIObjects.setup { try await self.target.send("POST", path: path, body: body) }
         try await self.target.send("POST", path: APIObjects.configMaps, body: APIObjects.configMap("read"))
     }
 
-    func run(_ row: APIRow) async throws -> APIResult {
+    func run(_ row: APIRow) async throws -> [Reading] {
         let target = self.target
         switch row.kind {
         case .create:
-            return try await self.measure(row) { client in
+            return try await self.measure(row, count: self.count(row)) { client in
                 { step in
-                    let name = "create-\(row.clients)-\(client)-\(step)"
-                    let body = APIObjects.configMap(name)
+                    let body = APIObjects.configMap("\(self.name(row, client))-\(step)")
                     try await target.send("POST", path: APIObjects.configMaps, body: body, client: client)
                 }
             }
-        case .get(let form):
-            let path = APIObjects.configMaps + "/read"
-            return try await self.measure(row) { client in
-                { _ in try await target.send("GET", path: path, accept: form, client: client) }
-            }
+        case .get(let form): return try await self.reads(row, APIObjects.configMaps + "/read", form: form)
         case .update: return try await self.changes(row, "PUT")
         case .patch: return try await self.changes(row, "PATCH")
         case .delete: return try await self.deletes(row)
         case .list(let form, let query):
-            try await self.makePods()
-            return try await self.measure(row) { client in
-                { _ in try await target.send("GET", path: APIObjects.pods + query, accept: form, client: client) }
+            try await self.fill(APIObjects.pods, count: row.size) { name, client in
+                let pod = APIObjects.pod(name, bytes: APIObjects.podBytes)
+                try await target.send("POST", path: APIObjects.pods, body: pod, client: client)
             }
+            return try await self.reads(row, APIObjects.pods + query, form: form)
         case .listLarge:
-            try await Self.spread(over: 10, count: APIObjects.largeCount) { number, client in
-                try await target.send(
-                    "POST",
-                    path: APIObjects.large,
-                    body: APIObjects.large("large-\(number)"),
-                    client: client
-                )
+            try await self.fill(APIObjects.large, count: row.size) { name, client in
+                try await target.send("POST", path: APIObjects.large, body: APIObjects.large(name), client: client)
             }
-            return try await self.measure(row) { client in
-                { _ in try await target.send("GET", path: APIObjects.large, client: client) }
-            }
+            return try await self.reads(row, APIObjects.large, form: .protobuf)
         case .discovery(let ofAll):
-            let (path, form) = ofAll ? ("/apis", APIForm.discovery) : ("/apis/apps/v1", .json)
-            return try await self.measure(row) { client in
-                { _ in try await target.send("GET", path: path, accept: form, client: client) }
-            }
+            return try await self.reads(row, ofAll ? "/apis" : "/apis/apps/v1", form: ofAll ? .discovery : .json)
         case .custom(let isList):
-            try await self.makeCustomObjects()
-            let path = APIObjects.customObjects + (isList ? "" : "/c-0")
-            return try await self.measure(row) { client in
-                { _ in try await target.send("GET", path: path, accept: .json, client: client) }
+            let (path, json) = (APIObjects.customObjects, APIForm.json.rawValue)
+            try await self.define(path, by: APIObjects.customDefinition)
+            try await self.fill(path, count: self.sizes.objects) { name, client in
+                let object = APIObjects.custom(name)
+                try await target.send("POST", path: path, body: object, type: json, accept: .json, client: client)
             }
+            return try await self.reads(row, path + (isList ? "" : "/listed-0"), form: .json)
+        case .listOf(let workload, let form, let query):
+            return try await self.lists(row, of: workload, form: form, query: query)
+        case .firstListOf(let workload, let form, let query):
+            return try await self.firstList(row, of: workload, form: form, query: query)
+        case .write(let workload, let write): return try await self.writes(row, of: workload, write)
         case .watchAll, .watchOwnNode: return try await WatchFanOut(load: self).run(row)
         }
     }
 
-    private func changes(_ row: APIRow, _ method: String) async throws -> APIResult {
+    func reads(_ row: APIRow, _ path: String, form: APIForm) async throws -> [Reading] {
+        // The first read fills the server's caches.
+        if self.round == 0 { try await self.target.send("GET", path: path, accept: form) }
+        return try await self.measure(row) { client in
+            { _ in try await self.target.send("GET", path: path, accept: form, client: client) }
+        }
+    }
+
+    private func changes(_ row: APIRow, _ method: String) async throws -> [Reading] {
         let target = self.target
         return try await self.measure(row) { client in
-            let name = "\(row.name)-\(row.clients)-\(client)"
+            let name = self.name(row, client)
             try await target.send("POST", path: APIObjects.configMaps, body: APIObjects.configMap(name))
             let path = "\(APIObjects.configMaps)/\(name)"
             return { step in
@@ -97,51 +102,42 @@ struct APILoad: Sendable {
     }
 
     /// Creates ConfigMaps for each client, and then measures their deletion.
-    private func deletes(_ row: APIRow) async throws -> APIResult {
+    private func deletes(_ row: APIRow) async throws -> [Reading] {
         let target = self.target
-        let each = max(min(Self.deletesMax, 2_000 * row.clients) / row.clients, 1)
+        let each = self.count(row)
         try await Self.spread(over: 50, count: each * row.clients) { number, client in
-            let name = "delete-\(row.clients)-\(number / each)-\(number % each)"
+            let name = self.name(row, number)
             try await target.send("POST", path: APIObjects.configMaps, body: APIObjects.configMap(name), client: client)
         }
-        return try await self.measure(row, stepsMax: each) { client in
+        return try await self.measure(row, count: each) { client in
             { step in
-                let path = "\(APIObjects.configMaps)/delete-\(row.clients)-\(client)-\(step)"
+                let path = "\(APIObjects.configMaps)/\(self.name(row, client * each + step))"
                 try await target.send("DELETE", path: path, client: client)
             }
         }
     }
 
-    /// Creates the CRD and the custom objects for the list rows, unless they exist.
-    private func makeCustomObjects() async throws {
-        let (target, json) = (self.target, APIForm.json.rawValue)
-        let last = "\(APIObjects.customObjects)/c-\(APIObjects.customCount - 1)"
-        if (try? await target.send("GET", path: last, accept: .json)) != nil { return }
-        let (definitions, definition) = APIObjects.customDefinition
-        try await target.send("POST", path: definitions, body: definition, type: json, accept: .json)
-        let clock = ContinuousClock()
-        let end = clock.now + .seconds(10)
-        while (try? await target.send("GET", path: APIObjects.customObjects, accept: .json)) == nil, clock.now < end {
-            try await clock.sleep(for: .milliseconds(20))
-        }
-        try await Self.spread(over: 50, count: APIObjects.customCount) { number, client in
-            let object = APIObjects.custom("c-\(number)")
-            let path = APIObjects.customObjects
-            try await target.send("POST", path: path, body: object, type: json, accept: .json, client: client)
-        }
+    /// Creates a CRD unless its collection is served, and waits until it is.
+    func define(_ collection: String, by definition: String) async throws {
+        if await self.exists(collection + "?limit=1") { return }
+        let (path, json) = ("/apis/apiextensions.k8s.io/v1/customresourcedefinitions", APIForm.json.rawValue)
+        try await self.target.send("POST", path: path, body: Array(definition.utf8), type: json, accept: .json)
+        while await !self.exists(collection) { try await Task.sleep(for: .milliseconds(20)) }
     }
 
-    /// Creates the pods for the list rows, unless they exist.
-    private func makePods() async throws {
-        let target = self.target
-        let last = "\(APIObjects.pods)/listed-\(self.podCount - 1)"
-        if (try? await target.send("GET", path: last)) != nil { return }
-        try await Self.spread(over: 50, count: self.podCount - 1) { number, client in
-            let pod = APIObjects.pod("listed-\(number)", bytes: APIObjects.podBytes)
-            try await target.send("POST", path: APIObjects.pods, body: pod, client: client)
-        }
-        let pod = APIObjects.pod("listed-\(self.podCount - 1)", bytes: APIObjects.podBytes)
-        try await target.send("POST", path: APIObjects.pods, body: pod)
+    /// Creates the objects of a collection that is to be listed, unless they exist.
+    func fill(
+        _ collection: String,
+        count: Int,
+        create: @escaping @Sendable (_ name: String, _ client: Int) async throws -> Void
+    ) async throws {
+        if await self.exists(collection + "/listed-0") { return }
+        try await Self.spread(over: 20, count: count - 1) { try await create("listed-\($0 + 1)", $1) }
+        try await create("listed-0", 0)
+    }
+
+    private func exists(_ path: String) async -> Bool {
+        (try? await self.target.send("GET", path: path, accept: .json)) != nil
     }
 
     /// Calls `body` for each number below `count`, from `clients` concurrent tasks.
@@ -160,23 +156,27 @@ struct APILoad: Sendable {
         }
     }
 
-    /// Runs the clients' steps until time or steps are used up.
-    private func measure(
+    /// Runs the clients' steps `count` times each, or else until the time is up.
+    func measure(
         _ row: APIRow,
-        stepsMax: Int = .max,
+        count: Int? = nil,
         _ makeStep: @Sendable (Int) async throws -> Step
-    ) async throws -> APIResult {
+    ) async throws -> [Reading] {
+        // No TLS handshake is to be measured.
+        try await Self.spread(over: row.clients, count: self.round == 0 ? row.clients : 0) { _, client in
+            try await self.target.send("GET", path: "/version", accept: .json, client: client)
+        }
         var steps: [Step] = []
         for client in 0..<row.clients { steps.append(try await makeStep(client)) }
         let meter = APIMeter(self.target)
         let clock = ContinuousClock()
-        let end = clock.now + self.duration
+        let end = clock.now + .seconds(self.sizes.seconds)
         let parts = try await withThrowingTaskGroup(of: [Duration].self) { group in
             for step in steps {
                 group.addTask {
                     var values: [Duration] = []
                     var began = clock.now
-                    while began < end, values.count < stepsMax {
+                    while count.map({ values.count < $0 }) ?? (began < end || values.isEmpty) {
                         try await step(values.count)
                         let now = clock.now
                         values.append(now - began)
@@ -190,6 +190,6 @@ struct APILoad: Sendable {
             return parts
         }
         let values = parts.flatMap(\.self)
-        return meter.result(row, operations: values.count, values)
+        return meter.readings(operations: values.count, values)
     }
 }

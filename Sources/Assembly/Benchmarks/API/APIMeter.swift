@@ -10,14 +10,13 @@ struct APIMeter {
         self.used = target.meter?.processorTime() ?? .zero
     }
 
-    func result(_ row: APIRow, operations: Int, _ latencies: [Duration]) -> APIResult {
-        APIResult(
-            row: row,
-            operations: operations,
-            elapsed: ContinuousClock.now - self.start,
-            latency: Samples(latencies),
-            processor: self.target.meter.map { $0.processorTime() - self.used },
-            peakResidentBytes: self.target.meter?.peakResidentBytes() ?? 0
-        )
+    /// - Parameter operations: the number of requests, or of delivered events.
+    func readings(operations: Int, _ latencies: [Duration]) -> [Reading] {
+        var readings = [Reading(measure: Reading.rate, value: Double(operations) / (.now - self.start).seconds)]
+        if let meter = self.target.meter {
+            readings.append(.time("CPU", (meter.processorTime() - self.used) / max(operations, 1)))
+            readings.append(.memory("peak RSS", bytes: meter.peakResidentBytes()))
+        }
+        return readings + Reading.percentiles(Samples(latencies))
     }
 }

@@ -1,34 +1,26 @@
 internal import KubernetesAPI
 internal import Wire
 
-/// The objects that the load consists of, in the namespace `bench`.
+/// The objects that the load consists of.
 enum APIObjects {
-    private static let namespace = "bench"
     static let configMaps = "/api/v1/namespaces/bench/configmaps"
     static let pods = "/api/v1/namespaces/bench/pods"
-    /// The collection for the 100 MB list: 1,000 objects of 100 KB.
+    /// The collection for the large list.
     static let large = "/api/v1/namespaces/bench-large/configmaps"
-    static let largeCount = 1_000
     private static let largeBytes = 100_000
     /// The size of a listed pod.
     static let podBytes = 4_096
 
-    /// Custom objects, of which a list shows 1,000.
+    /// Custom objects with a minimal schema.
     static let customObjects = "/apis/bench.martlet.example/v1/namespaces/bench/loads"
-    static let customCount = 1_000
-    static let customDefinition = (
-        path: "/apis/apiextensions.k8s.io/v1/customresourcedefinitions",
-        body: Array(
-            """
-            {"apiVersion":"apiextensions.k8s.io/v1","kind":"CustomResourceDefinition",\
-            "metadata":{"name":"loads.bench.martlet.example"},"spec":{"group":"bench.martlet.example",\
-            "scope":"Namespaced","names":{"plural":"loads","singular":"load","kind":"Load"},\
-            "versions":[{"name":"v1","served":true,"storage":true,"schema":{"openAPIV3Schema":{"type":"object",\
-            "properties":{"spec":{"type":"object","properties":{"size":{"type":"integer","minimum":1},\
-            "text":{"type":"string"},"tags":{"type":"array","items":{"type":"string"}}}}}}}}]}}
-            """.utf8
-        )
-    )
+    static let customDefinition = """
+        {"apiVersion":"apiextensions.k8s.io/v1","kind":"CustomResourceDefinition",\
+        "metadata":{"name":"loads.bench.martlet.example"},"spec":{"group":"bench.martlet.example",\
+        "scope":"Namespaced","names":{"plural":"loads","singular":"load","kind":"Load"},\
+        "versions":[{"name":"v1","served":true,"storage":true,"schema":{"openAPIV3Schema":{"type":"object",\
+        "properties":{"spec":{"type":"object","properties":{"size":{"type":"integer","minimum":1},\
+        "text":{"type":"string"},"tags":{"type":"array","items":{"type":"string"}}}}}}}}]}}
+        """
 
     static func custom(_ name: String) -> [UInt8] {
         let text = String(repeating: "x", count: 512)
@@ -40,14 +32,13 @@ enum APIObjects {
         )
     }
 
+    private static let namespaces = ["bench", "bench-changed", "bench-large", "bench-writes"]
+
     /// The objects that must exist before pods can be created.
-    static let setup: [(path: String, body: [UInt8])] = [
-        ("/api/v1/namespaces", Self.namespace("bench")), ("/api/v1/namespaces", Self.namespace("bench-large")),
-        (
-            "/api/v1/namespaces/bench/serviceaccounts",
-            ObjectEnvelope(CoreV1.ServiceAccount { $0.metadata.name = "default" }.underlying).bytes()
-        ),
-    ]
+    static let setup: [(path: String, body: [UInt8])] = Self.namespaces.flatMap { name in
+        let account = ObjectEnvelope(CoreV1.ServiceAccount { $0.metadata.name = "default" }.underlying).bytes()
+        return [("/api/v1/namespaces", Self.namespace(name)), ("/api/v1/namespaces/\(name)/serviceaccounts", account)]
+    }
 
     private static func namespace(_ name: String) -> [UInt8] {
         ObjectEnvelope(CoreV1.Namespace { $0.metadata.name = name }.underlying).bytes()
@@ -64,7 +55,6 @@ enum APIObjects {
     static func configMap(_ name: String, revision: Int = 0) -> [UInt8] {
         let object = CoreV1.ConfigMap {
             $0.metadata.name = name
-            $0.metadata.namespace = Self.namespace
             $0.data = ["key": String(repeating: "x", count: 512), "revision": String(revision)]
         }
         return ObjectEnvelope(object.underlying).bytes()
@@ -74,7 +64,6 @@ enum APIObjects {
     static func pod(_ name: String, node: String = "", bytes: Int) -> [UInt8] {
         let object = CoreV1.Pod {
             $0.metadata.name = name
-            $0.metadata.namespace = Self.namespace
             $0.metadata.labels = ["app": "bench"]
             // What defaults and admission add takes about 600 bytes.
             $0.metadata.annotations = ["padding": String(repeating: "x", count: max(bytes - 600, 0))]

@@ -9,7 +9,7 @@ internal import Wire
 /// An API server to be measured: connections to it, and its process if that is known.
 struct APITarget: Sendable {
     var name: String
-    let meter: ProcessMeter?
+    private(set) var meter: ProcessMeter?
     let clients: [HTTPClient]
 
     /// The number of connections, each with a client of its own.
@@ -21,6 +21,15 @@ struct APITarget: Sendable {
         self.clients = try (0..<Self.connections).map { _ in
             try HTTPClient(endpoint: configuration.endpoint, tls: configuration.tls, logger: logger)
         }
+    }
+
+    init(_ contender: Contender, kubeconfig: String, meter: ProcessMeter?) throws {
+        let configuration = try ClientConfiguration(
+            Kubeconfig(path: kubeconfig).connection(),
+            userAgent: "martlet-bench"
+        )
+        try self.init(name: contender.rawValue, configuration, pid: nil, logger: BenchCluster.logger)
+        self.meter = meter
     }
 
     func client(_ number: Int) -> HTTPClient { self.clients[number % self.clients.count] }

@@ -4,6 +4,8 @@ internal import Transport
 
 /// Measures how fast changes reach all of many watchers.
 struct WatchFanOut: Sendable {
+    private static let pods = APIWorkload.pod.collection(in: "bench-writes")
+
     let load: APILoad
 
     /// The times of changes and of their delivery; watchers record only a sample, to stay cheap.
@@ -12,30 +14,31 @@ struct WatchFanOut: Sendable {
         let delays = Mutex<[Duration]>([])
     }
 
-    func run(_ row: APIRow) async throws -> APIResult {
+    func run(_ row: APIRow) async throws -> [Reading] {
         let target = self.load.target
         let isOwn = row.kind == .watchOwnNode
         let times = Times()
-        let events = self.load.eventCount
+        let events = row.size
         // Each watcher of its own node sees one pod, where there is one.
         let watchers = row.clients
-        let bodies = try await self.open(row)
+        var bodies = try await self.open(row)
         let meter = APIMeter(target)
         try await withThrowingTaskGroup(of: Void.self) { group in
             for (number, body) in bodies.enumerated() {
                 let expected = isOwn ? (number < events ? 1 : 0) : events
                 guard expected > 0 else { continue }
                 group.addTask {
-                    try await Self.read(body, expected: expected, place: isOwn ? number : nil, times: times)
+                    let sampled = isOwn || number.isMultiple(of: 21) ? times : nil
+                    try await Self.read(body, expected: expected, place: isOwn ? number : nil, times: sampled)
                 }
             }
             for number in 0..<events {
                 times.began.withLock { $0.append(.now) }
                 if isOwn {
-                    let pod = APIObjects.pod("own-\(number)", node: "node-\(number)", bytes: 1_024)
-                    try await target.send("POST", path: APIObjects.pods, body: pod, client: number)
+                    let pod = APIObjects.pod(self.load.name(row, number), node: "node-\(number)", bytes: 1_024)
+                    try await target.send("POST", path: Self.pods, body: pod, client: number)
                 } else {
-                    let name = "seen-\(watchers)-\(number)"
+                    let name = self.load.name(row, number)
                     try await target.send(
                         "POST",
                         path: APIObjects.configMaps,
@@ -46,15 +49,18 @@ struct WatchFanOut: Sendable {
             }
             try await group.waitForAll()
         }
-        let result = meter.result(row, operations: isOwn ? events : events * watchers, times.delays.withLock { $0 })
+        let result = meter.readings(operations: isOwn ? events : events * watchers, times.delays.withLock { $0 })
         withExtendedLifetime(bodies) {}
+        // The server is to end the watches before the next measurement.
+        bodies = []
+        try await Task.sleep(for: .microseconds(200) * watchers)
         return result
     }
 
     private func open(_ row: APIRow) async throws -> [HTTPBody] {
         let target = self.load.target
         let isOwn = row.kind == .watchOwnNode
-        let path = isOwn ? APIObjects.pods : APIObjects.configMaps
+        let path = isOwn ? Self.pods : APIObjects.configMaps
         // The watches start at the current resource version, so that they skip the existing objects.
         let revision = try await target.resourceVersion(path)
         let opened = Mutex<[Int: HTTPBody]>([:])
@@ -67,7 +73,7 @@ struct WatchFanOut: Sendable {
         return opened.withLock { bodies in (0..<row.clients).compactMap { bodies[$0] } }
     }
 
-    private static func read(_ body: HTTPBody, expected: Int, place: Int?, times: Times) async throws {
+    private static func read(_ body: HTTPBody, expected: Int, place: Int?, times: Times?) async throws {
         var counter = WatchFrameCounter()
         var noted = 0
         while counter.count < expected {
@@ -75,7 +81,7 @@ struct WatchFanOut: Sendable {
                 throw BenchError(message: "a watch ended after \(counter.count) of \(expected) events")
             }
             counter.add(chunk)
-            guard counter.count > noted else { continue }
+            guard let times, counter.count > noted else { continue }
             noted = counter.count
             let now = ContinuousClock.now
             let began = times.began.withLock { $0[min(place ?? (noted - 1), $0.count - 1)] }

@@ -27,7 +27,7 @@ struct NodePod: Sendable {
             config.hostname = name
             config.logDirectory = "\(runtime.directory)/logs/\(name)"
             config.linux = CRI.LinuxPodSandboxConfig {
-                $0.cgroupParent = "\(runtime.cgroupParent)/\(name)"
+                $0.cgroupParent = "\(IsolatedRun.current.cgroup)/\(name)"
                 $0.securityContext = CRI.LinuxSandboxSecurityContext {
                     $0.namespaceOptions = CRI.NamespaceOption { $0.pid = .container }
                 }

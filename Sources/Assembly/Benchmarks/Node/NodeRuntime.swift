@@ -1,113 +1,64 @@
 internal import Linux
-internal import Logging
 internal import RPC
 internal import Runtime
 internal import Transport
 internal import Wire
 
-/// A container runtime that the benchmark runs in a directory and on a bridge of its own.
-final class NodeRuntime {
-    enum Program: String, CaseIterable {
-        case containerd
-        case martlet
-
-        var path: String {
-            switch self {
-            case .containerd: "/usr/bin/containerd"
-            case .martlet: MeasuredProgram.path
-            }
-        }
-    }
-
+/// A container runtime that runs until the end of the current `IsolatedRun`.
+struct NodeRuntime: Sendable {
+    static let containerd = "/usr/bin/containerd"
     /// The pods' image; containerd also uses it as the sandbox image.
     static let image = "docker.io/library/sleep:bench"
 
-    let program: Program
     let directory: String
     let client: GRPCClient
-    private let http: HTTPClient
-    private let process: ServerProcess
-    private let logger: Logger
+    let pid: Int32
 
-    init(_ program: Program, in parent: String, logger: Logger) throws {
-        self.program = program
-        self.directory = "\(parent)/\(program.rawValue)"
-        self.logger = logger
-        for name in ["cni", "logs"] { try Files.makeDirectories("\(self.directory)/\(name)") }
+    /// Starts the runtime of a `martlet`, or else containerd, and returns when it answers.
+    /// - Parameter layout: the OCI layout of an image to import.
+    static func start(martlet: String?, image layout: String, masquerades: Bool) async throws -> NodeRuntime {
+        let (directory, state) = (IsolatedRun.current.directory + "/runtime", IsolatedRun.current.stateDirectory)
+        let (socket, root) = (directory + "/cri.sock", directory + "/root")
+        for name in ["cni", "logs"] { try Files.makeDirectories("\(directory)/\(name)") }
         let network = try NetworkTemplate.bridge(
-            name: "bench-\(program.rawValue)",
-            bridge: Self.bridge(program),
-            podCIDRs: [program == .martlet ? "10.251.0.0/24" : "10.252.0.0/24"],
-            dataDirectory: self.directory + "/ipam"
+            podCIDRs: ["10.251.0.0/24"],
+            dataDirectory: state + "/ipam",
+            masquerades: masquerades
         )
-        try Files.write(network, to: self.directory + "/cni/10-bench.conflist")
-        self.http = try HTTPClient(endpoint: .unix(path: self.directory + "/cri.sock"), logger: logger)
-        self.client = GRPCClient(http: self.http)
-        self.process = ServerProcess(
-            program.rawValue,
-            program: program.path,
-            try Self.arguments(program, self.directory)
-        )
-    }
-
-    var pid: Int32 { self.process.pid }
-
-    /// The parent cgroup of the pods' cgroups.
-    var cgroupParent: String { "/martlet-bench-\(self.program.rawValue)" }
-
-    private static func bridge(_ program: Program) -> String { "mb-\(program.rawValue)" }
-
-    private static func arguments(_ program: Program, _ directory: String) throws -> [String] {
-        switch program {
-        case .martlet:
-            return [
-                "runtime", "--address", directory + "/cri.sock", "--root", directory + "/root", "--state",
-                directory + "/state", "--cni-conf-dir", directory + "/cni",
-            ]
-        case .containerd:
-            try Files.write(Array(self.containerdConfiguration(directory).utf8), to: directory + "/config.toml")
-            return ["--config", directory + "/config.toml"]
-        }
-    }
-
-    /// containerd 1.6's configuration, version 2.
-    private static func containerdConfiguration(_ directory: String) -> String {
-        """
-        version = 2
-        root = "\(directory)/root"
-        state = "\(directory)/state"
-        [grpc]
-          address = "\(directory)/cri.sock"
-        [plugins."io.containerd.grpc.v1.cri"]
-          sandbox_image = "\(self.image)"
-          restrict_oom_score_adj = true
-          [plugins."io.containerd.grpc.v1.cri".cni]
-            bin_dir = "/usr/lib/cni"
-            conf_dir = "\(directory)/cni"
-        """
-    }
-
-    /// Starts the runtime and returns when it answers.
-    func start() async throws {
-        try self.process.start()
-        try await self.process.wait {
-            (try? await self.client.call(CRI.RuntimeService.version, CRI.VersionRequest())) != nil
-        }
-    }
-
-    /// Imports an image from an OCI layout.
-    func importImage(_ layout: String) async throws {
-        switch self.program {
-        case .martlet:
-            _ = try await ImageStore(directory: self.directory + "/root/images").importImages(from: layout)
-        case .containerd:
+        try Files.write(network, to: directory + "/cni/10-bench.conflist")
+        let own =
+            martlet == nil
+            ? ["--config", try Self.configureContainerd(in: directory)]
+            : ["runtime", "--cni-conf-dir", directory + "/cni"]
+        let arguments = own + ["--address", socket, "--root", root, "--state", state]
+        let process = ServerProcess("the runtime", program: martlet ?? Self.containerd, arguments)
+        let client = GRPCClient(http: try HTTPClient(endpoint: .unix(path: socket), logger: BenchCluster.logger))
+        try process.start()
+        try await process.wait { (try? await client.call(CRI.RuntimeService.version, CRI.VersionRequest())) != nil }
+        if martlet == nil {
             let archive = layout + ".tar"
-            try await Linux.Program(path: "/bin/tar").run(["-C", layout, "-cf", archive, "."])
-            try await Linux.Program(path: "/usr/bin/ctr").run([
-                "-a", self.directory + "/cri.sock", "-n", "k8s.io", "images", "import", archive,
-            ]
-            )
+            try await Program(path: "/bin/tar").run(["-C", layout, "-cf", archive, "."])
+            try await Program(path: "/usr/bin/ctr").run(["-a", socket, "-n", "k8s.io", "images", "import", archive])
+        } else {
+            _ = try await ImageStore(directory: root + "/images").importImages(from: layout)
         }
+        // containerd's CRI learns of the image a little later.
+        let request = CRI.ImageStatusRequest { $0.image = CRI.ImageSpec { $0.image = Self.image } }
+        try await process.wait { (try? await client.call(CRI.ImageService.imageStatus, request))?.image != nil }
+        return NodeRuntime(directory: directory, client: client, pid: process.pid)
+    }
+
+    /// Writes containerd 1.6's configuration, and returns its path.
+    private static func configureContainerd(in directory: String) throws -> String {
+        let text = """
+            version = 2
+            [plugins."io.containerd.grpc.v1.cri"]
+            sandbox_image = "\(Self.image)"
+            restrict_oom_score_adj = true
+            cni = {bin_dir = "/usr/lib/cni", conf_dir = "\(directory)/cni"}
+            """
+        try Files.write(Array(text.utf8), to: directory + "/config.toml")
+        return directory + "/config.toml"
     }
 
     /// Pulls an image that is not yet present and returns the time it took.
@@ -116,35 +67,5 @@ final class NodeRuntime {
             let request = CRI.PullImageRequest { $0.image = CRI.ImageSpec { $0.image = name } }
             _ = try await self.client.call(CRI.ImageService.pullImage, request)
         }
-    }
-
-    /// Returns the PIDs of the pods' shims.
-    func shims() -> [Int32] { ProcessMeter.find(["containerd-shim", self.directory]) }
-
-    /// Removes all pods.
-    func removeAll() async throws {
-        let pods = try await self.client.call(CRI.RuntimeService.listPodSandbox, CRI.ListPodSandboxRequest())
-        for pod in pods.items {
-            let stop = CRI.StopPodSandboxRequest { $0.podSandboxId = pod.id }
-            _ = try await self.client.call(CRI.RuntimeService.stopPodSandbox, stop)
-            let remove = CRI.RemovePodSandboxRequest { $0.podSandboxId = pod.id }
-            _ = try await self.client.call(CRI.RuntimeService.removePodSandbox, remove)
-        }
-    }
-
-    /// Stops the runtime and removes, as far as possible, what it made outside its directory.
-    func remove() async {
-        try? await self.removeAll()
-        await self.http.shutdown()
-        self.process.stop()
-        if let mounts = try? LinuxSystemCalls().mountTable() {
-            for entry in mounts.entries(below: self.directory).reversed() {
-                try? LinuxSystemCalls().unmount(entry.target)
-            }
-            for group in CgroupLayout(mounts).directories(self.cgroupParent) {
-                try? LinuxSystemCalls().removeCgroup(group)
-            }
-        }
-        try? await Linux.Program(path: "/sbin/ip").run(["link", "delete", Self.bridge(self.program)])
     }
 }

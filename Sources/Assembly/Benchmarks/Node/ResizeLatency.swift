@@ -12,12 +12,18 @@ struct ResizeLatency {
 
     var client: KubernetesClient
 
-    /// Raises and lowers the limit of a pod that runs on this machine, in turn.
-    func measure(_ pod: CoreV1.Pod, count: Int) async throws -> Samples {
-        let file = try Self.quotaFile(of: pod)
+    /// Gives a CPU limit to each of the pods, which run on this machine. Each is resized once and at rest, since
+    /// Kubernetes' kubelet lets a change wait until it has seen the outcome of the one before.
+    func measure(_ pods: [CoreV1.Pod]) async throws -> [Reading] {
+        guard !pods.isEmpty else { throw BenchError(message: "there is no pod to resize") }
+        guard pods.contains(where: { $0.status.containerStatuses.first?.resources != nil }) else {
+            return [Reading(measure: Reading.unsupported)]
+        }
+        try await Task.sleep(for: .seconds(2))
+        let milliCPU = 200
         var samples = Samples()
-        for index in 0..<count {
-            let milliCPU = index.isMultiple(of: 2) ? 200 : 100
+        for pod in pods {
+            let file = try Self.quotaFile(of: pod)
             let resources = #"{"limits":{"cpu":"\#(milliCPU)m"}}"#
             let _: CoreV1.Pod = try await self.client.patch(
                 namespace: pod.metadata.namespace,
@@ -31,13 +37,13 @@ struct ResizeLatency {
                 guard ContinuousClock.now - start < .seconds(30) else {
                     throw BenchError(message: "the limit of \(milliCPU)m has not reached \(file)")
                 }
-                try await Task.sleep(for: .milliseconds(1))
+                try await Task.sleep(for: .microseconds(500))
             }
             samples.append(ContinuousClock.now - start)
             // The next resize is not to wait for the status and the events of this one.
             try await Task.sleep(for: .milliseconds(100))
         }
-        return samples
+        return Reading.percentiles(samples)
     }
 
     /// Finds the file with the CFS quota of the pod's container, whatever the cgroup driver and version.

@@ -4,7 +4,7 @@ internal import Core
 let probeTimeLimit = Duration.seconds(4)
 
 /// Runs `body`. After the limit, cancels it and throws an error with the complaint.
-func withTimeLimit<Result: Sendable>(
+package func withTimeLimit<Result: Sendable>(
     _ limit: Duration = probeTimeLimit,
     complaint: String? = nil,
     _ body: @escaping @Sendable () async throws -> Result
