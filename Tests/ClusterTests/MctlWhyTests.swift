@@ -16,6 +16,13 @@ struct MctlWhyTests {
                 "healthy": "Nothing is wrong with 2 objects.\n0",
                 "autoscaler": "horizontalpodautoscaler/lost: its condition AbleToScale is False",
                 "devices": "NoFreeDevices",
+                "room": """
+                request of 9k cpu
+                Fix: mctl -n default set resources deployment/large --requests=cpu=AMOUNT
+                request of 9k cpu
+                Fix: mctl -n default edit deployment/shared
+                """,
+                "lost driver": "  > FailedPrepareDynamicResources\n  > FailedKillPod",
                 "former warning": "Nothing is wrong with ingress/late.",
                 "chain": """
                 ingress/chain: a backend does not answer

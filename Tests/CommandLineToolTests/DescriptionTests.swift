@@ -64,6 +64,7 @@ import Wire
              {"name": "B", "valueFrom": {"fieldRef": {"apiVersion": "v1", "fieldPath": "status.podIP"}}},
              {"name": "C", "valueFrom": {"resourceFieldRef": {"resource": "limits.cpu"}}},
              {"name": "D", "valueFrom": {"resourceFieldRef": {"resource": "limits.memory", "divisor": "1Mi"}}},
+             {"name": "unlisted", "valueFrom": {"fileKeyRef": {"key": "a"}}},
              {"name": "E", "valueFrom": {"resourceFieldRef": {"resource": "requests.cpu"}}},
              {"name": "F", "valueFrom": {"resourceFieldRef": {"resource": "limits.ephemeral-storage"}}}]}
             """

@@ -118,7 +118,8 @@ struct ContainerDescription {
         }
         guard !self.container.env.isEmpty else { return out.line(level, "Environment:", "<none>") }
         out.line(level, "Environment:")
-        for variable in self.container.env {
+        // kubectl leaves out the variables that come from files.
+        for variable in self.container.env where variable.valueFrom?.fileKeyRef == nil {
             let lines = self.value(of: variable).split(separator: "\n", omittingEmptySubsequences: false)
             out.line(level + 1, "\(variable.name):", String(lines.first ?? ""))
             for line in lines.dropFirst() { out.line(0, "", "", String(line)) }

@@ -6,7 +6,7 @@ extension Investigation {
     func pod(_ pod: Manifest) async -> Cause? {
         let phase = pod.json.text("status.phase")
         guard phase != "Succeeded" else { return nil }
-        guard !pod.isReady else { return Self.resize(of: pod) }
+        guard !pod.isReady else { return Self.resources(of: pod) }
         guard pod.json.has("spec.nodeName") else { return await self.scheduling(of: pod) }
         if phase == "Failed", let reason = pod.json.text("status.reason").nonEmpty {
             return Cause(
@@ -24,6 +24,7 @@ extension Investigation {
             if let cause = await self.container(status, of: pod) { return cause }
         }
         let hasStarted = statuses.contains { $0.has("state.running") }
+        if !hasStarted, let cause = await self.deviceSetup(of: pod) { return cause }
         if !hasStarted,
             let failure = await self.evidence.event(
                 "FailedMount",
@@ -95,7 +96,7 @@ extension Investigation {
             }
         }
         if let cause = await self.devices(of: pod) { return cause }
-        guard let verdict = pod.condition("PodScheduled").text("message").cut(at: " preemption:").head.nonEmpty else {
+        guard let verdict = pod.schedulerVerdict.nonEmpty else {
             return Cause(
                 pod,
                 "NotScheduled",
@@ -103,7 +104,7 @@ extension Investigation {
             )
         }
         // The scheduler gives a reason for every node. That of the nodes which came furthest is the one to mend.
-        if let name = verdict.between("Insufficient ", ",").map({ $0.hasSuffix(".") ? String($0.dropLast()) : $0 }) {
+        if let name = verdict.between("Insufficient ", " ").map({ String($0.dropLast()) }) {
             let amount = (try? CoreV1.Pod(json: pod.json.encoded)).flatMap { PodResources.requests(of: $0.spec)[name] }
             let message =
                 "no node has room for its request of \(amount?.description ?? "some") \(name); "
@@ -113,7 +114,9 @@ extension Investigation {
                 "NoRoom",
                 message: message,
                 details: [verdict],
-                fix: await self.change(["set", "resources"], of: pod, "--requests=\(name)=AMOUNT")
+                fix: pod.json[at: "spec.resources.requests", key: name]?.string == nil
+                    ? await self.change(["set", "resources"], of: pod, "--requests=\(name)=AMOUNT")
+                    : await self.change(["edit"], of: pod)
             )
         }
         return await self.placement(of: pod, verdict: verdict)
@@ -164,6 +167,7 @@ extension Investigation {
             ?? .null
         switch status.text("state.waiting.reason") {
         case "ErrImagePull", "ImagePullBackOff", "ErrImageNeverPull", "InvalidImageName":
+            if let cause = await self.volumeImage(beside: spec, in: pod, failure: waiting) { return cause }
             let failure =
                 await self.evidence.event("Failed", about: pod, container: name, containing: "Failed to pull")
                 ?? waiting
@@ -192,7 +196,18 @@ extension Investigation {
 
     private func exit(_ end: JSONValue, of spec: JSONValue, in pod: Manifest, isPrevious: Bool) async -> Cause? {
         let (name, code) = (spec.text("name"), end["exitCode"]?.integer ?? 0)
-        guard code != 0 || pod.json.text("spec.restartPolicy") == "Always" else { return nil }
+        let policy = spec.text("restartPolicy").nonEmpty ?? pod.json.text("spec.restartPolicy")
+        guard code != 0 || policy == "Always" else { return nil }
+        // The exit code of such a container is the kubelet's invention.
+        if end["reason"] == "RestartingAllContainers" {
+            return Cause(pod, "RestartRule", message: "an exit has matched a rule that restarts all of its containers")
+        }
+        if end["reason"] == "OOMKilled", !spec.has("resources.limits.memory"),
+            let limit = pod.json.text("spec.resources.limits.memory").nonEmpty
+        {
+            let message = "container \(name) ran out of memory at its pod's limit of \(limit)"
+            return Cause(pod, "OOMKilled", message: message, fix: await self.change(["edit"], of: pod))
+        }
         if end["reason"] == "OOMKilled" {
             let limit = try? Quantity(spec.text("resources.limits.memory"))
             let more = limit.map { Quantity(min($0.value, .max / 2) * 2, format: .binarySI).description } ?? "AMOUNT"
@@ -247,6 +262,23 @@ extension Investigation {
             pod,
             "\(kind)ProbeFails",
             message: "container \(container) fails its \(kind.lowercased()) probe",
+            details: [failure],
+            fix: await self.change(["edit"], of: pod)
+        )
+    }
+
+    /// Returns the cause if the image that a container waits for is that of a volume.
+    private func volumeImage(beside spec: JSONValue, in pod: Manifest, failure: String) async -> Cause? {
+        let own = spec.text("image")
+        let images = [own] + pod.json.list("spec.volumes").compactMap { $0.text("image.reference").nonEmpty }
+        // One name may be part of another, so the longest counts.
+        guard let image = images.filter({ failure.contains($0) }).max(by: { $0.utf8.count < $1.utf8.count }),
+            image != own
+        else { return nil }
+        return Cause(
+            pod,
+            "VolumeImageNotPulled",
+            message: "the image \(image) of a volume cannot be pulled",
             details: [failure],
             fix: await self.change(["edit"], of: pod)
         )
@@ -345,6 +377,12 @@ extension Investigation {
 }
 
 extension Manifest {
+    /// The scheduler's reasons against the nodes for a pod, without its account of how it tried to make room.
+    var schedulerVerdict: String {
+        [" preemption:", " no new claims to deallocate", " still not schedulable"]
+            .reduce(self.condition("PodScheduled").text("message")) { $0.cut(at: $1).head }
+    }
+
     /// The PVCs of a pod.
     var claimNames: [String] {
         self.json.list("spec.volumes").compactMap {

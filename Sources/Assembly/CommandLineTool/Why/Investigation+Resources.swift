@@ -3,6 +3,26 @@ internal import KubernetesAPI
 internal import KubernetesClient
 
 extension Investigation {
+    private static let deviceShortage = "cannot allocate all claims"
+
+    /// Returns the cause if a pod lacks something although it is ready: a healthy device, or its new size.
+    static func resources(of pod: Manifest) -> Cause? {
+        let devices = pod.json.list("status.containerStatuses").flatMap { $0.list("allocatedResourcesStatus") }
+            .flatMap { $0.list("resources") }
+        guard let device = devices.first(where: { $0["health"] == "Unhealthy" }) else { return Self.resize(of: pod) }
+        let message = "its device \(device.text("resourceID")) is unhealthy"
+        return Cause(pod, "DeviceUnhealthy", message: message, details: [device.text("message")])
+    }
+
+    /// Returns the cause if a pod's node cannot prepare its devices, which it does before it makes the sandbox.
+    func deviceSetup(of pod: Manifest) async -> Cause? {
+        guard pod.condition("PodReadyToStartContainers")["status"] != "True",
+            let failure = await self.evidence.event("FailedPrepareDynamicResources", about: pod)
+        else { return nil }
+        let message = "its devices cannot be set up; check their driver on the node \(pod.json.text("spec.nodeName"))"
+        return Cause(pod, "DeviceSetupFails", message: message, details: [failure])
+    }
+
     /// Returns the cause if a pod does not get the resources that its spec has been changed to.
     static func resize(of pod: Manifest) -> Cause? {
         let (pending, progress) = (pod.condition("PodResizePending"), pod.condition("PodResizeInProgress"))
@@ -41,7 +61,10 @@ extension Investigation {
             else { continue }
             return Cause(pod, "Unschedulable", message: "it waits for devices", causes: [cause])
         }
-        return nil
+        // Devices that are asked for as extended resources have no claim yet.
+        let verdict = pod.schedulerVerdict
+        guard verdict.contains(Self.deviceShortage) else { return nil }
+        return Cause(pod, "NoFreeDevices", message: "no node has enough free devices for it", details: [verdict])
     }
 
     /// Returns the cause if a ResourceClaim cannot be allocated. One that only waits for its first pod has none.
@@ -62,8 +85,8 @@ extension Investigation {
             let entries = pod.json.list("spec.resourceClaims") + pod.json.list("status.resourceClaimStatuses")
             return entries.contains { $0.text("resourceClaimName") == claim.name }
         }
-        let verdicts = users?.map { $0.condition("PodScheduled").text("message").cut(at: " preemption:").head }
-        guard let verdict = verdicts?.first(where: { $0.contains("cannot allocate all claims") }) else { return nil }
+        let verdicts = users?.map(\.schedulerVerdict)
+        guard let verdict = verdicts?.first(where: { $0.contains(Self.deviceShortage) }) else { return nil }
         let message =
             "no node has enough free devices for the claims of its pod; compare their selectors and counts with "
             + "`\(MctlCommand.name) get resourceslices -o yaml`"

@@ -36,14 +36,19 @@ struct Investigation {
                 message: "some of its objects are unwell",
                 to: await self.survey(object.name)
             )
-        default:
-            guard let failed = Self.healthConditions.map(object.condition).first(where: { $0["status"] == "False" })
-            else { return nil }
-            return Cause(
+        default: return Self.conditions(of: object)
+        }
+    }
+
+    /// Returns the cause if the conditions of a kind without rules of its own tell of a fault.
+    static func conditions(of object: Manifest) -> Cause? {
+        let faults = Self.healthConditions.map { ($0, "False") } + [("Failed", "True")]
+        return faults.first { object.condition($0.0).text("status") == $0.1 }.map { type, status in
+            Cause(
                 object,
                 "NotReady",
-                message: "its condition \(failed.text("type")) is False",
-                details: [failed.text("message")]
+                message: "its condition \(type) is \(status)",
+                details: [object.condition(type).text("message")]
             )
         }
     }
@@ -69,9 +74,9 @@ struct Investigation {
         let subjects = objects.filter { object in
             object.json.time("metadata.deletionTimestamp").map { $0 < now } ?? known.isDisjoint(with: object.ownerUIDs)
         }
-        // A workload is well as long as its pods are ready, whatever became of their resizes.
-        let resizes = objects.filter { $0.isReady && !known.isDisjoint(with: $0.ownerUIDs) }.compactMap(Self.resize)
-        return await Investigation(evidence: self.evidence, isThorough: false).causes(of: subjects) + resizes
+        // A workload is well as long as its pods are ready, whatever became of their resizes and devices.
+        let lacks = objects.filter { $0.isReady && !known.isDisjoint(with: $0.ownerUIDs) }.compactMap(Self.resources)
+        return await Investigation(evidence: self.evidence, isThorough: false).causes(of: subjects) + lacks
     }
 
     /// Returns a link to further causes; nil if there are none.
@@ -160,11 +165,14 @@ struct Investigation {
                 $0.contains("/") && !$0.contains("kubernetes.io/") && !$0.contains("k8s.io/")
             })
         else {
+            let obstacle =
+                object.resource.objectPrefix == "pod"
+                ? await self.evidence.event("FailedKillPod", about: object) : Self.conditions(of: object)?.details.first
             return Cause(
                 object,
                 "Terminating",
                 message: "it is being deleted",
-                details: finalizers.map { "finalizer \($0)" }
+                details: finalizers.map { "finalizer \($0)" } + [obstacle ?? ""]
             )
         }
         let message =

@@ -29,6 +29,9 @@ k delete namespace leaving --wait=false >/dev/null
     IMAGE=martlet.local/helo:1 deployment image 'imagePullPolicy: Never'
     deployment policy 'imagePullPolicy: Always'
     deployment large 'resources: {requests: {cpu: 9000}}'
+    deployment shared '' 'resources: {requests: {cpu: 9000}}'
+    deployment model 'volumeMounts: [{name: v, mountPath: /v}]' "volumes: [{name: v, image: {reference: '${IMAGE}0', pullPolicy: Never}}]"
+    deployment extended 'resources: {limits: {deviceclass.resource.kubernetes.io/gpu: 1}}'
     deployment tainted '' 'nodeSelector: {gpu: large}'
     deployment nowhere '' 'nodeSelector: {zone: moon}'
     deployment secret 'envFrom: [{secretRef: {name: login}}]'
@@ -58,6 +61,9 @@ sort > $D/expected <<'TEXT'
 deployment/image ImageNotPulled
 deployment/policy PullPolicyAlways
 deployment/large NoRoom
+deployment/shared NoRoom
+deployment/model VolumeImageNotPulled
+deployment/extended NoFreeDevices
 deployment/tainted Tainted
 deployment/nowhere NoMatchingNode
 deployment/secret SecretMissing
@@ -99,6 +105,16 @@ echo "== autoscaler"; is_lost() { mctl why hpa/lost | grep AbleToScale; }; event
 echo "== devices"
 object resource.k8s.io/v1/ResourceSlice empty 'spec: {driver: a.io, allNodes: true, pool: {name: a, resourceSliceCount: 1}}' | k create -f - >/dev/null
 lacks_devices() { mctl why deploy/gpu -o json | grep -o NoFreeDevices; }; eventually lacks_devices
+echo "== room"; mctl why deploy/{large,shared} | grep -oE 'request of [^;]*|deallocate|Fix.*'
+echo "== lost driver"
+uid=$(k get pods -l d=volume -o 'jsonpath={.items[0].metadata.uid}') pod=$(k get pods -l d=volume -o name)
+for reason in FailedPrepareDynamicResources FailedKillPod; do
+    object v1/Event ${reason,,} "reason: $reason, message: $reason, involvedObject: {namespace: default, uid: $uid}"
+done | k create -f - >/dev/null
+mctl why $pod | tail -n 1
+{ k patch $pod -p 'metadata: {finalizers: [kubernetes.io/hold]}'; k delete $pod --wait=false; } >/dev/null
+mctl why $pod | tail -n 1
+k patch $pod -p 'metadata: {finalizers: null}' >/dev/null
 echo "== former warning"
 uid=$(ingress late hello 80 | k create -f - -o 'jsonpath={.metadata.uid}')
 k patch ingress late --subresource status -p '{"status":{"loadBalancer":{"ingress":[{"ip":"192.0.2.1"}]}}}' >/dev/null
