@@ -8,7 +8,9 @@ package struct FeatureGateFlags: ParsableArguments {
         help: ArgumentHelp(
             "Features to switch on or off, as in HPAScaleToZero=true,EnvFiles=false.",
             discussion: "Every gate of Kubernetes is accepted. These have an effect: AllAlpha, AllBeta, "
-                + "\(Feature.allCases.map(\.rawValue).sorted().joined(separator: ", "))."
+                + "\(Feature.allCases.map(\.rawValue).sorted().joined(separator: ", ")). "
+                + "DynamicResourceAllocation is always on, but setting it or AllBeta to true also serves "
+                + "resource.k8s.io/v1beta1, as Kubernetes 1.32 did."
         )
     )
     var featureGates: [String] = []
@@ -17,19 +19,15 @@ package struct FeatureGateFlags: ParsableArguments {
     package init() {}
 
     /// The feature gates from all occurrences of the flag.
-    package func gates() throws(BootstrapError) -> FeatureGates {
+    /// - Parameter logger: is told of the gates that were set but have no effect. Pass one once, at the start.
+    package func gates(logger: Logger? = nil) throws(BootstrapError) -> FeatureGates {
         do throws(FeatureGates.ParsingError) {
-            return try FeatureGates(parsing: self.featureGates.joined(separator: ","))
+            let gates = try FeatureGates(parsing: self.featureGates.joined(separator: ","))
+            let names = gates.withoutEffect.joined(separator: ", ")
+            if !names.isEmpty { logger?.warning("these feature gates have no effect", metadata: ["gates": "\(names)"]) }
+            return gates
         } catch {
             throw BootstrapError(.badOption, "--feature-gates: \(error)")
         }
-    }
-}
-
-extension FeatureGates {
-    /// Names the gates that were set but have no effect. A program calls this once, when it starts.
-    package func logThoseWithoutEffect(to logger: Logger) {
-        let names = self.withoutEffect.joined(separator: ", ")
-        if !names.isEmpty { logger.warning("these feature gates have no effect", metadata: ["gates": "\(names)"]) }
     }
 }

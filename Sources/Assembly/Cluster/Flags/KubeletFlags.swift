@@ -2,6 +2,7 @@ package import ArgumentParser
 internal import Core
 package import Kubelet
 internal import KubernetesAPI
+package import Logging
 
 /// The flags that make up a kubelet's configuration, for `martlet kubelet` and for `--kubelet-arg`.
 package struct KubeletFlags: ParsableArguments {
@@ -38,7 +39,8 @@ package struct KubeletFlags: ParsableArguments {
     package init() {}
 
     /// The kubelet configuration built from the flags.
-    package func settings() throws -> Kubelet.Configuration {
+    /// - Parameter logger: is told of feature gates that have no effect.
+    package func settings(logger: Logger? = nil) throws -> Kubelet.Configuration {
         let socket = self.containerRuntimeEndpoint
         var configuration = Kubelet.Configuration(
             nodeName: self.hostnameOverride ?? NodeAddress.hostName(),
@@ -77,7 +79,7 @@ package struct KubeletFlags: ParsableArguments {
         try self.resources.apply(to: &configuration)
         try self.shutdown.apply(to: &configuration)
         try self.certificates.apply(to: &configuration)
-        configuration.features = try self.features.gates()
+        configuration.features = try self.features.gates(logger: logger)
         try self.isolation.apply(to: &configuration)
         return configuration
     }

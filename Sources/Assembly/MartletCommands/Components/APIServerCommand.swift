@@ -62,8 +62,7 @@ struct APIServerCommand: AsyncParsableCommand {
         try self.aggregation.apply(to: &configuration, files)
         try self.requests.apply(to: &configuration)
         try self.history.apply(to: &configuration, quotaBytes: self.quotaBackendBytes.map { Int64($0) })
-        configuration.features = try self.features.gates()
-        configuration.features.logThoseWithoutEffect(to: logger)
+        configuration.features = try self.features.gates(logger: logger)
         try self.versions.apply(to: &configuration.features)
         let settings = configuration
         try await ComponentRun.supervised("apiserver", logger: logger, following: files) {

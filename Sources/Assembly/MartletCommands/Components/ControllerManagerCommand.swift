@@ -38,8 +38,7 @@ struct ControllerManagerCommand: AsyncParsableCommand {
         if self.useServiceAccountCredentials {
             configuration.accountConnections = try HTTPAPITransport(server.anonymous, logger: logger)
         }
-        configuration.features = try self.features.gates()
-        configuration.features.logThoseWithoutEffect(to: logger)
+        configuration.features = try self.features.gates(logger: logger)
         configuration.clusterCIDRs = try FamilyList.ranges(self.clusterCidr, flag: "--cluster-cidr")
         try self.nodeFlags.apply(to: &configuration)
         if let path = self.clusterSigningCertFile {

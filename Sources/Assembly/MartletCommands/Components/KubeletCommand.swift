@@ -35,10 +35,9 @@ struct KubeletCommand: AsyncParsableCommand {
 
     private func serve(_ logger: Logger) async throws {
         let files = CertificateFiles(logger)
-        var settings = try self.flags.settings()
+        var settings = try self.flags.settings(logger: logger)
         settings.serverCertificate = try self.flags.certificates.servingCertificate(files)
         settings.clientCAPath = self.flags.certificates.clientCaFile
-        settings.features.logThoseWithoutEffect(to: logger)
         let ready = settings
         guard let kubeconfig = self.kubeconfig else {
             guard self.flags.certificates.bootstrapKubeconfig == nil else {

@@ -35,8 +35,7 @@ struct SchedulerCommand: AsyncParsableCommand {
             logger: logger
         )
         configuration.settings = settings
-        configuration.settings.features = try self.features.gates()
-        try self.features.gates().logThoseWithoutEffect(to: logger)
+        configuration.settings.features = try self.features.gates(logger: logger)
         if self.leaderElect ?? settings.electsLeader { configuration.leaderElectionIdentity = LeaderIdentity.make() }
         let place = try self.serving.place(standardPort: ComponentServer.schedulerPort, files: files)
         let server = ComponentServer(
