@@ -13,6 +13,7 @@ struct FeatureGateTests {
         #expect(!groups.contains("20000") && !groups.contains("\(64 << 20)"), "\(output)")
         let refusals = "cannot decrease memory limits\n150m \nresource limits cannot be removed"
         #expect(output["refused"] == refusals, "\(output)")
+        #expect(output["role"] == "control-plane", "\(output)")
         #expect(output["api"] == "pods/resize", "\(output)")
     }
 

@@ -66,12 +66,13 @@ struct NodeRegistration: Sendable {
         }
     }
 
-    /// Brings the Node's labels and taints into line with a change of the settings.
+    /// Brings the Node's labels and taints into line with its role and its settings.
     /// - Parameter isFirst: true to warn of taints that a worker may not change itself, which is done once per start.
     func applyMarks(isFirst: Bool) async throws {
         for attempt in 1... {
             let node: CoreV1.Node = try await self.client.get(name: self.options.nodeName)
-            let labelled = self.options.marks.labelling(node)
+            var labelled = self.options.marks.labelling(node)
+            if self.lacksRole(node) { labelled.metadata.labels[Self.controlPlaneLabel] = "" }
             var wanted = self.options.marks.tainting(labelled)
             if self.options.isWorker, wanted.spec.taints != node.spec.taints {
                 wanted = labelled
@@ -106,10 +107,14 @@ struct NodeRegistration: Sendable {
         }
     }
 
+    /// True if the Node should have the label of a control plane, and does not.
+    private func lacksRole(_ node: CoreV1.Node) -> Bool {
+        !self.options.isWorker && !self.options.skippedPhases.contains(.markControlPlane)
+            && node.metadata.labels[Self.controlPlaneLabel] == nil
+    }
+
     private func mark(_ node: CoreV1.Node) async throws {
-        let isMarked = !self.options.isWorker && !self.options.skippedPhases.contains(.markControlPlane)
-        let labels =
-            isMarked && node.metadata.labels[Self.controlPlaneLabel] == nil ? [Self.controlPlaneLabel: ""] : [:]
+        let labels = self.lacksRole(node) ? [Self.controlPlaneLabel: ""] : [:]
         var annotations = self.annotations()
         annotations[PolicyObjects.upgradedAnnotation] = "true"
         if self.options.networkBackend == .wireguard {

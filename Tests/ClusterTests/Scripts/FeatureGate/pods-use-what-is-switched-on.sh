@@ -46,4 +46,5 @@ until_true has "400m Error"; k get pod p -o json | grep -o 'cannot decrease memo
 resize '{"limits":{"cpu":"150m","memory":"48Mi"}}' >/dev/null
 until_true has "150m "; limits; echo
 resize '{"limits":{"memory":null}}' | grep -o 'resource limits cannot be removed'
+echo "== role"; k get nodes --no-headers | awk '{print $3}'
 echo "== api"; k get --raw /api/v1 | grep -o 'pods/resize'
