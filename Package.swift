@@ -328,8 +328,8 @@ let package = Package(
         program("martlet-bench", ["Benchmarks", arguments]),
         program("mctl", ["CommandLineTool"]),
         // There is one such process a pod. At a fixed address its 3 MB of tables need no relocation, so that they stay
-        // shared between all of them, as does the standard library inside.
-        program("containerd-shim-martlet-v1", ["Shim"], releaseFlags: ["-static-stdlib", "-Xlinker", "-no-pie"]),
+        // shared between all of them, as do the libraries inside, which as shared objects would cost each 150 KiB.
+        program("containerd-shim-martlet-v1", ["Shim"], releaseFlags: ["-static-executable"]),
         program("protoc-gen-martlet", ["CProtobufC", "CDescriptors", "Linux"]),
         // Tests
         .target(

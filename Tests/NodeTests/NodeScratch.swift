@@ -22,7 +22,8 @@ struct NodeScratch {
             name: self.bridge,
             bridge: self.bridge,
             podCIDRs: [range],
-            dataDirectory: self.path + "/ipam"
+            dataDirectory: self.path + "/ipam",
+            masquerades: false
         )
         try Files.write(network, to: self.networks + "/10-test.conflist")
     }

@@ -7,7 +7,7 @@ import Wire
 
 /// A whole runtime in a scratch directory, with its own bridge, and a CRI client for it.
 struct RuntimeFixture: CRIFixture {
-    let configuration: RuntimeConfiguration
+    private(set) var configuration: RuntimeConfiguration
     let client: GRPCClient
     /// Links of pods that were there before: a cluster may run on the machine.
     let foreignLinks: Set<String>
@@ -67,6 +67,8 @@ struct RuntimeFixture: CRIFixture {
             cgroupParent: directory.cgroupParent,
             registryConfigPath: directory.path + "/certs.d"
         )
+        // A test may put plugins of its own there.
+        self.configuration.cniBinDirs.insert(directory.path, at: 0)
         self.http = try HTTPClient(endpoint: .unix(path: self.configuration.address), logger: Self.logger)
         self.client = GRPCClient(http: self.http)
     }

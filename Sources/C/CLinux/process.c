@@ -3,7 +3,9 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <sched.h>
 #include <signal.h>
+#include <sys/mount.h>
 #include <sys/prctl.h>
 #include <sys/resource.h>
 #include <sys/signalfd.h>
@@ -29,6 +31,31 @@ static int restore_descriptor_limit(void) {
     return setrlimit(RLIMIT_NOFILE, &limit);
 }
 
+/* Returns a path descriptor of a file on a read-only mount that is attached nowhere (Linux 5.12), or -1. */
+static int open_sealed(const char *path) {
+    int tree = open_tree(AT_FDCWD, path, OPEN_TREE_CLONE | OPEN_TREE_CLOEXEC);
+    struct mount_attr attributes = {.attr_set = MOUNT_ATTR_RDONLY};
+    if (tree < 0 || mount_setattr(tree, "", AT_EMPTY_PATH, &attributes, sizeof attributes) == 0) return tree;
+    close(tree);
+    return -1;
+}
+
+/* Replaces the standard streams that are /dev/null. They must be the only open descriptors. */
+static int seal_null(const struct martlet_spawn *request) {
+    if (open_sealed("/dev/null") != 3) return 0;
+    int null = open("/proc/self/fd/3", O_RDWR | O_CLOEXEC);
+    if (null < 0) return -1;
+    for (int i = 0; i < 3; i++)
+        if (request->standard[i] < 0 && dup2(null, i) < 0) return -1;
+    return 0;
+}
+
+/* Only the one mount becomes private. The others stay peers of the parent's, so that mounts still propagate. */
+static int mask(const struct martlet_spawn *request) {
+    if (unshare(CLONE_NEWNS) != 0 || mount(NULL, request->masked_mount, NULL, MS_PRIVATE, NULL) != 0) return -1;
+    return mount("/dev/null", request->masked_file, NULL, MS_BIND, NULL);
+}
+
 /* Must be called for 0, 1 and 2 in this order, since open takes the lowest free number. A descriptor below 3 could be
  * overwritten by an earlier call, so callers pass none. */
 static int set_standard(int number, int descriptor) {
@@ -45,11 +72,16 @@ static void execute(const struct martlet_spawn *request) {
     for (int i = 0; i < 3; i++)
         if (set_standard(i, request->standard[i]) < 0) return;
     closefrom(3);
+    if (request->seals_null && seal_null(request) != 0) return;
+    if (request->masked_mount != NULL && mask(request) != 0) return;
     if (request->directory != NULL && chdir(request->directory) != 0) return;
     if (restore_descriptor_limit() != 0) return;
     sigset_t none;
     sigemptyset(&none);
     sigprocmask(SIG_SETMASK, &none, NULL);
+    int program = request->seals_program ? open_sealed(request->path) : -1;
+    /* This fails for a script, whose interpreter could not open it. */
+    if (program >= 0) execveat(program, "", request->arguments, request->environment, AT_EMPTY_PATH);
     execve(request->path, request->arguments, request->environment);
 }
 

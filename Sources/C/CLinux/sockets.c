@@ -3,6 +3,7 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <linux/netlink.h>
 #include <netinet/in.h>
 #include <pthread.h>
 #include <sched.h>
@@ -177,4 +178,23 @@ static int open_interfaces(void *argument) {
 
 int martlet_open_interfaces(const char *network_namespace) {
     return in_namespace(network_namespace, open_interfaces, NULL);
+}
+
+static int open_route_socket(void *unused) {
+    (void)unused;
+    int descriptor = socket(AF_NETLINK, SOCK_RAW | SOCK_CLOEXEC, NETLINK_ROUTE);
+    return descriptor < 0 ? -errno : descriptor;
+}
+
+int martlet_open_route_socket(const char *network_namespace) {
+    return in_namespace(network_namespace, open_route_socket, NULL);
+}
+
+static int open_parameter(void *path) {
+    int descriptor = open(path, O_WRONLY | O_CLOEXEC);
+    return descriptor < 0 ? -errno : descriptor;
+}
+
+int martlet_open_parameter(const char *network_namespace, const char *path) {
+    return in_namespace(network_namespace, open_parameter, (void *)path);
 }

@@ -1,10 +1,10 @@
-package import Linux
+internal import Linux
 
 extension RuntimeConfiguration {
     /// Returns a message for each missing program that pods need, saying how to install it.
-    package func missingPrograms(_ cgroups: CgroupLayout) -> [String] {
+    package func missingPrograms() -> [String] {
         var missing: [String] = []
-        if (try? self.findOCIRuntime(cgroups)) == nil {
+        if (try? OCIRuntimeChoice(self)) == nil {
             missing.append("neither runc nor crun is installed (Debian: runc)")
         }
         if BundledShim() == nil, (try? self.findShim()) == nil {

@@ -13,7 +13,7 @@ package struct RuntimeConfiguration: Sendable {
     package var shimPath: String?
     /// Another shim to run pods with, such as `/usr/bin/containerd-shim-runc-v2`; nil: Martlet's own.
     package var foreignShimPath: String?
-    /// The OCI runtime's program; nil: the one that works on this host.
+    /// The OCI runtime's program; nil: see `OCIRuntimeChoice`.
     package var ociRuntime: String?
     /// Further runtime handlers, which a RuntimeClass names, each with its OCI runtime's program.
     package var handlers: [String: String]
@@ -67,13 +67,6 @@ package struct RuntimeConfiguration: Sendable {
 extension RuntimeConfiguration {
     /// True if the shims are not Martlet's: see `ForeignShim`.
     var usesForeignShim: Bool { self.foreignShimPath != nil }
-
-    /// Finds the OCI runtime. crun starts faster; up to 1.8 it refuses hosts that have cgroup controllers in version 1.
-    func findOCIRuntime(_ layout: CgroupLayout) throws -> String {
-        if let given = self.ociRuntime { return given }
-        let names = layout.isUnified ? ["crun", "runc"] : ["runc", "crun"]
-        return try Self.find(names, "OCI runtime")
-    }
 
     /// The beginning of the names of this runtime's files in `sharedNetworkNamespaces`.
     package static let namespacePrefix = "martlet-"

@@ -35,6 +35,14 @@ final class RuntimeContext: Sendable {
         )
     }
 
+    /// The kernel's major and minor version.
+    static let kernelRelease: (Int, Int) = {
+        let parts = (Files.line("/proc/sys/kernel/osrelease") ?? "").split(separator: ".").prefix(2).map {
+            Int($0.prefix(while: \.isNumber)) ?? 0
+        }
+        return parts.count == 2 ? (parts[0], parts[1]) : (0, 0)
+    }()
+
     /// Nanoseconds since the Unix epoch.
     var now: Int64 { self.clock.now().nanosecondsSinceEpoch }
 }

@@ -26,10 +26,7 @@ final class RuntimeEngine: Sendable {
         try context.paths.restrict()
         (self.context, self.records) = (context, records)
         self.images = try ImageStore(directory: context.paths.images, clock: context.clock)
-        self.handlers = RuntimeHandlers(
-            usual: try configuration.findOCIRuntime(context.host.cgroups),
-            others: configuration.handlers
-        )
+        self.handlers = RuntimeHandlers(try OCIRuntimeChoice(configuration), others: configuration.handlers)
         let shims = ShimTable(
             program: try configuration.foreignShimPath ?? configuration.findShim(),
             isForeign: configuration.usesForeignShim,

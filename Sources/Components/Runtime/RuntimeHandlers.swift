@@ -8,26 +8,37 @@ internal import Wire
 final class RuntimeHandlers: Sendable {
     private static let usualName = "martlet"
 
-    private let programs: [String: String]
+    let choice: OCIRuntimeChoice
+    private let others: [String: String]
     private let features = Mutex<[CRI.RuntimeHandler]?>(nil)
 
     /// - Parameter others: further programs by name.
-    init(usual: String, others: [String: String]) {
-        self.programs = ["": usual, Self.usualName: usual].merging(others) { $1 }
+    init(_ choice: OCIRuntimeChoice, others: [String: String]) { (self.choice, self.others) = (choice, others) }
+
+    var names: [String] { Set(self.others.keys).union(["", Self.usualName]).sorted() }
+
+    /// Returns the program for a new container. A handler that is no longer configured counts as the default one.
+    func program(for container: CRI.ContainerConfig, in sandbox: SandboxRecord) -> String {
+        // In a user namespace, crun 1.27 cannot reach the pod's files. crun 1.8 fails to mount a file recursively
+        // read-only.
+        let suitsCrun =
+            sandbox.shimKnowsCrun == true && sandbox.identities == nil
+            && !container.mounts.contains { $0.recursiveReadOnly }
+        return self.program(sandbox.runtimeHandler, suitsCrun: suitsCrun)
     }
 
-    var names: [String] { self.programs.keys.sorted() }
-
-    /// Returns a handler's program. A handler that was removed from the configuration falls back to the default.
-    func program(_ name: String) -> String { self.programs[name] ?? self.programs[""] ?? "" }
+    private func program(_ name: String, suitsCrun: Bool = false) -> String {
+        self.others[name] ?? (suitsCrun ? self.choice.usual : self.choice.fallback)
+    }
 
     /// Returns the handlers and their features for the CRI status. The first call blocks.
     func status() -> [CRI.RuntimeHandler] {
         self.features.withLock { known in
             if let known { return known }
-            let release = Self.kernelRelease
+            let release = RuntimeContext.kernelRelease
             // Recursive read-only mounts need Linux 5.12.
-            let able = release >= (5, 12) ? Set(self.programs.values).filter(Self.hasRecursiveReadOnly) : []
+            let able =
+                release >= (5, 12) ? Set(self.names.map { self.program($0) }).filter(Self.hasRecursiveReadOnly) : []
             let found = self.names.map { name in
                 CRI.RuntimeHandler {
                     $0.name = name
@@ -41,13 +52,6 @@ final class RuntimeHandlers: Sendable {
             known = found
             return found
         }
-    }
-
-    private static var kernelRelease: (Int, Int) {
-        let parts = (Files.line("/proc/sys/kernel/osrelease") ?? "").split(separator: ".").prefix(2).map {
-            Int($0.prefix(while: \.isNumber)) ?? 0
-        }
-        return parts.count == 2 ? (parts[0], parts[1]) : (0, 0)
     }
 
     /// True if an OCI runtime reports support for recursive read-only mounts.

@@ -28,6 +28,7 @@ struct RuntimePaths: Sendable {
     var sockets: String { self.state + "/s" }
     /// The OCI runtime's own state.
     var ociState: String { self.state + "/oci" }
+    func ociState(of id: String) -> String { "\(self.ociState)/\(ShimTable.namespace)/\(id)" }
     func sandbox(_ id: String) -> String { "\(self.sandboxes)/\(id)" }
     func bundle(_ id: String) -> String { "\(self.bundles)/\(id)" }
 

@@ -29,6 +29,11 @@ package final class RuntimeService: Sendable {
         guard try lock.lock() else {
             throw RuntimeError(.failedPrecondition, "another runtime uses \(self.configuration.state)")
         }
+        let choice = self.engine.handlers.choice
+        self.logger.info(
+            "using OCI runtime",
+            metadata: [LogKey.path: "\(choice.usual)", "fallback": "\(choice.fallback)"]
+        )
         await self.engine.recovery.recover()
         self.engine.networks.announceRecovered()
         try Files.makeDirectories(Files.parent(self.configuration.address))

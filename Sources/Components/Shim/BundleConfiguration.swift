@@ -1,6 +1,6 @@
 /// Finds single strings in a container's OCI configuration.
 ///
-/// The shim needs two of them, and a JSON parser would be most of it. So this looks for the key and takes the plain
+/// The shim needs three of them, and a JSON parser would be most of it. So this looks for the key and takes the plain
 /// string behind it: neither ids nor names of groups have characters that JSON escapes.
 enum BundleConfiguration {
     /// The id of the pod that the container belongs to, if the bytes hold the annotation.
@@ -11,6 +11,9 @@ enum BundleConfiguration {
         let parts = self.string("cgroupsPath", in: bytes)?.split(separator: ":", omittingEmptySubsequences: false) ?? []
         return parts.count == 3 && parts[0].hasSuffix(".slice")
     }
+
+    /// True if the configuration may have a user namespace.
+    static func mapsUsers(in bytes: [UInt8]) -> Bool { self.end(of: Array("\"uidMappings\"".utf8), in: bytes) != nil }
 
     private static func string(_ name: String, in bytes: [UInt8]) -> String? {
         guard let end = self.end(of: Array("\"\(name)\"".utf8), in: bytes) else { return nil }

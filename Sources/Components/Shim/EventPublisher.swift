@@ -24,10 +24,14 @@ final class EventPublisher {
         self.namespace = namespace
     }
 
+    /// True if anybody has asked for events. Martlet's runtime does not.
+    var hasReceiver: Bool { self.address != nil }
+
     /// Queues an event; its type's name tells the receiver what it is.
-    func publish<Event: TypedMessage>(_ topic: String, _ event: Event) {
+    func publish<Event: TypedMessage>(_ topic: String, _ event: @autoclosure () -> Event) {
         guard let address = self.address, self.outgoing.count < Self.queueBytesMax else { return }
         guard self.connect(address) else { return }
+        let event = event()
         let forward = ContainerdEventsTTRPC.ForwardRequest {
             $0.envelope = ContainerdTypes.Envelope {
                 $0.timestamp = Google.Timestamp(nanoseconds: CurrentProcess.wallClock)

@@ -8,9 +8,12 @@ struct OCIRuntime: Equatable {
     var root: String
     /// True if the systemd cgroup driver is used.
     var systemdCgroup = false
+    /// True if the container has a user namespace.
+    var hasOwnUsers = false
 
     /// The bundle file that records program and root, for the `delete` command of a later process.
     static let recordName = "runtime"
+    private static let hybridControllers = "/sys/fs/cgroup/unified/cgroup.controllers"
 
     /// Finds the program; a name without a slash is looked up in the usual directories.
     init(_ options: ShimOptions, namespace: String) throws(TaskError) {
@@ -47,12 +50,22 @@ struct OCIRuntime: Equatable {
     func call(_ arguments: [String], bundle: String) -> Child {
         var all = ["--root", self.root, "--log", Self.logPath(bundle), "--log-format", "json"]
         if self.systemdCgroup { all.append("--systemd-cgroup") }
-        return Child(
+        var child = Child(
             path: self.program,
             arguments: all + arguments,
             environment: ["PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin", "GOMAXPROCS=2"],
             directory: bundle
         )
+        guard self.program.split(separator: "/").last?.hasPrefix("crun") == true else { return child }
+        // crun would make such a mount itself, against CVE-2019-5736, and then start a second time.
+        child.sealsProgram = true
+        // crun 1.8 gives the standard streams to the container's user, even if they are the host's /dev/null.
+        child.sealsNull = arguments.first == "exec" || (arguments.first == "create" && self.hasOwnUsers)
+        // crun refuses hybrid cgroups if version 2 has any controller, though like runc it would not use it.
+        if arguments.first == "create", Files.line(Self.hybridControllers)?.isEmpty == false {
+            child.maskedFile = Self.hybridControllers
+        }
+        return child
     }
 
     /// The path of the OCI runtime's error log.

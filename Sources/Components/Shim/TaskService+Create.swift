@@ -43,14 +43,12 @@ extension TaskService {
     }
 
     private func runtime(_ request: ShimTask.CreateTaskRequest) throws(TaskError) -> OCIRuntime {
-        var options = try ShimOptions(request.options)
+        var runtime = try OCIRuntime(try ShimOptions(request.options), namespace: self.namespace)
+        let configuration = (try? Files.read(request.bundle + "/config.json")) ?? []
         // If the pod's parent is a slice, containerd uses systemd's form of cgroup path, but may not set the option.
-        if let configuration = try? Files.read(request.bundle + "/config.json"),
-            BundleConfiguration.hasSystemdCgroup(in: configuration)
-        {
-            options.systemdCgroup = true
-        }
-        return try OCIRuntime(options, namespace: self.namespace)
+        if BundleConfiguration.hasSystemdCgroup(in: configuration) { runtime.systemdCgroup = true }
+        runtime.hasOwnUsers = BundleConfiguration.mapsUsers(in: configuration)
+        return runtime
     }
 
     private func start(

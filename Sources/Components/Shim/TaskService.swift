@@ -64,7 +64,7 @@ final class TaskService {
 
     private func reportEnd(of process: TaskProcess, pid: Int32, _ exit: ChildTable.Exit) {
         process.advance(to: .stopped(pid: pid, exit))
-        self.reportShortage(process)
+        if self.publisher.hasReceiver { self.reportShortage(process) }
         self.publisher.publish(
             "/tasks/exit",
             ContainerdEvents.TaskExit {

@@ -24,7 +24,8 @@ package struct HostLinks: Hashable, Sendable {
         package var lasting: [IPAddress] = []
         /// The kernel's number for the link.
         package var index: UInt32 = 0
-        var mac: [UInt8] = []
+        /// The hardware address.
+        package var mac: [UInt8] = []
     }
 
     private static let floatingSecondsMax: UInt32 = 30
@@ -40,13 +41,12 @@ package struct HostLinks: Hashable, Sendable {
     }
 
     /// Reads the links and addresses from the kernel.
-    package init() throws(SyscallError) {
+    /// - Parameter wanted: the names of the only links to read, since a node has one for each pod; nil for all.
+    package init(only wanted: [String]? = nil) throws(SyscallError) {
         var names: [UInt32: String] = [:]
         var bridges: [String: UInt32] = [:]
-        let header = [UInt8](repeating: 0, count: MemoryLayout<ifinfomsg>.size)
-        let request = header + Netlink.attribute(IFLA_EXT_MASK, UInt32(RTEXT_FILTER_SKIP_STATS))
-        for link in try Netlink.ask(.route, type: RTM_GETLINK, request) {
-            let attributes = NetlinkAttributes(link.dropFirst(header.count))
+        for link in try Self.messages(ofLinks: wanted) {
+            let attributes = NetlinkAttributes(link.dropFirst(MemoryLayout<ifinfomsg>.size))
             guard let name = attributes.text(IFLA_IFNAME) else { continue }
             let index = Netlink.number(link.dropFirst(4).prefix(4))
             names[index] = name
@@ -56,7 +56,7 @@ package struct HostLinks: Hashable, Sendable {
             self.links[name]?.mac = attributes.value(IFLA_ADDRESS).map { Array($0) } ?? []
             bridges[name] = attributes.value(IFLA_MASTER).map { Netlink.number($0.prefix(4)) }
         }
-        for (name, number) in bridges { self.links[name]?.bridge = names[number] }
+        for (name, number) in bridges { self.links[name]?.bridge = names[number] ?? Self.name(ofLink: number) }
         let addressRequest = [UInt8](repeating: 0, count: MemoryLayout<ifaddrmsg>.size)
         for message in try Netlink.ask(.route, type: RTM_GETADDR, addressRequest) {
             guard let network = Self.network(in: message) else { continue }
@@ -73,6 +73,28 @@ package struct HostLinks: Hashable, Sendable {
             } else if flags & UInt32(IFA_F_SECONDARY | IFA_F_TENTATIVE | IFA_F_DEPRECATED) == 0 {
                 self.links[name]?.lasting.append(network.address)
             }
+        }
+    }
+
+    private static func messages(ofLinks names: [String]?) throws(SyscallError) -> [ArraySlice<UInt8>] {
+        let header = [UInt8](repeating: 0, count: MemoryLayout<ifinfomsg>.size)
+        let request = header + Netlink.attribute(IFLA_EXT_MASK, UInt32(RTEXT_FILTER_SKIP_STATS))
+        guard let names else { return try Netlink.ask(.route, type: RTM_GETLINK, request) }
+        var messages: [ArraySlice<UInt8>] = []
+        for name in names where (1..<Int(IF_NAMESIZE)).contains(name.utf8.count) {
+            do throws(SyscallError) {
+                let named = request + Netlink.attribute(IFLA_IFNAME, name)
+                messages += try Netlink.ask(.route, type: RTM_GETLINK, isDump: false, named)
+            } catch {
+                guard error.errno == ENODEV else { throw error }
+            }
+        }
+        return messages
+    }
+
+    private static func name(ofLink index: UInt32) -> String? {
+        withUnsafeTemporaryAllocation(of: CChar.self, capacity: Int(IF_NAMESIZE)) { buffer in
+            if_indextoname(index, buffer.baseAddress).map { String(cString: $0) }
         }
     }
 

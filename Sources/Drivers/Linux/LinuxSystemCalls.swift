@@ -106,6 +106,8 @@ package struct LinuxSystemCalls: SystemCalls {
     }
 
     package func removeCgroup(_ path: String) throws(SyscallError) {
+        // Most cgroups have no children, and listing their many files is slow.
+        if rmdir(path) == 0 { return }
         let names: [String]
         do throws(SyscallError) {
             names = try Files.subdirectories(of: path)

@@ -84,6 +84,12 @@ package enum Netlink {
             setsockopt(self.socket.number, SOL_NETLINK, NETLINK_CAP_ACK, &one, socklen_t(MemoryLayout<Int32>.size))
         }
 
+        /// Opens an rtnetlink socket of the network namespace that a file holds.
+        init(networkNamespace path: String) throws(SyscallError) {
+            let number = try checked(martlet_open_route_socket(path), call: "setns", object: path)
+            self.socket = Descriptor(takingOwnership: number)
+        }
+
         /// Sends whole messages, none of them a dump, in one datagram, as a batch of nfnetlink must be.
         /// - Returns: the payloads of the answers.
         /// - Throws: the first error that the kernel answers; `EMSGSIZE` for a datagram beyond `net.core.wmem_max` in a

@@ -62,6 +62,14 @@ struct NodeQuestions: Sendable {
         }
     }
 
+    /// Returns the path of the OCI runtime that new containers get; nil if the runtime is not the built-in one.
+    func ociRuntime() async throws -> String? {
+        try await self.askRuntime { client in
+            let request = CRI.StatusRequest { $0.verbose = true }
+            return try await client.call(CRI.RuntimeService.status, request).info["ociRuntime"]
+        }
+    }
+
     /// Returns the network of a pod on this node; nil while it has none.
     func network(ofPod name: String, namespace: String) async throws -> PodNamespace? {
         try await self.askRuntime { client in

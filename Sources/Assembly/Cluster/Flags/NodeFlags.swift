@@ -74,7 +74,7 @@ struct StoreFlags: ParsableArguments {
 struct RuntimeFlags: ParsableArguments {
     @Option(help: "CRI socket of a runtime to use instead of the built-in one: unix:///run/containerd/containerd.sock.")
     var containerRuntimeEndpoint: String?
-    @Option(help: "OCI runtime for the built-in runtime to use; by default runc or crun, whichever works here.")
+    @Option(help: "OCI runtime for the built-in runtime to use; by default crun where it works, and else runc.")
     var ociRuntime: String?
     @Option(help: "Path of a containerd shim for the built-in runtime to use instead of its own.")
     var runtimeShim: String?

@@ -119,8 +119,7 @@ struct Preflight {
         switch check {
         case .programs:
             if let runtime = self.options.externalRuntime { return [runtime.problem].compactMap(\.self) }
-            let cgroups = CgroupLayout(try LinuxSystemCalls().mountTable())
-            return self.options.runtimeConfiguration.missingPrograms(cgroups)
+            return self.options.runtimeConfiguration.missingPrograms()
         case .hostname:
             return self.nameProblems
         case .kernel:

@@ -7,6 +7,7 @@
 #include <linux/netfilter/nfnetlink_conntrack.h>
 #include <linux/netlink.h>
 #include <linux/rtnetlink.h>
+#include <linux/veth.h>
 
 /* <linux/netfilter.h> declares the socket addresses of Glibc a second time. Its constants are therefore repeated here,
  * and netlink.c compares them with the originals. */

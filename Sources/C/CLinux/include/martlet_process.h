@@ -8,6 +8,10 @@ struct martlet_spawn {
     const char *directory;    /* null: the parent's */
     int standard[3];          /* descriptors for 0, 1, 2; -1: /dev/null */
     int new_session;
+    int seals_program;        /* whether the program is reached through a read-only mount, where the kernel can */
+    int seals_null;           /* the same for /dev/null */
+    const char *masked_mount; /* null, or the mount point whose file `masked_file` is to look empty */
+    const char *masked_file;
 };
 
 /* Starts a program with default signal handlers, no blocked signals, no descriptor above 2, and the soft descriptor

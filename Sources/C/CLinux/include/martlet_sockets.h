@@ -23,3 +23,7 @@ int martlet_terminal_size(int descriptor, uint16_t *columns, uint16_t *rows);
 int martlet_connect_loopback(const char *network_namespace, int is_ipv6, uint16_t port, int timeout_seconds);
 /* Opens /proc/net/dev (proc(5)) as a process in the network namespace at the path sees it. A file descriptor, or -errno. */
 int martlet_open_interfaces(const char *network_namespace);
+/* An rtnetlink(7) socket of the network namespace at the path, or -errno. */
+int martlet_open_route_socket(const char *network_namespace);
+/* Opens a file below /proc/sys/net for writing, as that network namespace has it. A file descriptor, or -errno. */
+int martlet_open_parameter(const char *network_namespace, const char *path);

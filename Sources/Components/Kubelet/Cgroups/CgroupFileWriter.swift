@@ -115,7 +115,8 @@ struct CgroupFileWriter: CgroupWriter {
     // MARK: Removing
 
     private func removeOnce(_ group: CgroupName) throws {
-        let directories = self.layout.directories(group.path(self.driver))
+        // Usually they are empty, and need no search for processes.
+        let directories = self.layout.directories(group.path(self.driver)).filter { rmdir($0) != 0 }
         for pid in Set(directories.flatMap(Self.processes)).sorted() {
             try self.system.kill(pid: pid, signal: Signal.kill)
         }

@@ -170,6 +170,12 @@ struct VolumeMounter {
     /// Unmounts everything below the pod's directory and removes the directory, including its volumes' content.
     func unmount() throws(OperationError) {
         do throws(SyscallError) {
+            // Most pods have no other mounts than these. The removal stops at any other, and never enters it.
+            for volume in self.pod.spec.volumes
+            where volume.volumeSource.projected != nil || volume.volumeSource.secret != nil {
+                try? self.system.unmount(self.paths.volume(volume.name, plugin: Self.plugin(volume.volumeSource)))
+            }
+            if (try? Files.removeTree(self.paths.root)) != nil { return }
             try self.unmountAll(below: self.paths.root)
             try Files.removeTree(self.paths.root)
         } catch {

@@ -12,6 +12,7 @@ struct ContainerFactory: Sendable {
     let tasks: ContainerTasks
     let monitor: ExitMonitor
     let namespaces: SandboxNamespaces
+    private let filters = SeccompCache()
 
     /// Creates a container without starting it. A repeated call with the same metadata returns the existing container.
     func createContainer(_ request: CRI.CreateContainerRequest) async throws -> String {
@@ -115,13 +116,20 @@ struct ContainerFactory: Sendable {
             cgroup: record.cgroup,
             processNamespace: try await self.processNamespace(record, sandbox)
         ).build()
+        let ociRuntime = self.tasks.handlers.program(for: config, in: sandbox)
+        let filter = specification.linux.seccomp.map { SeccompCache.Key(ociRuntime: ociRuntime, profile: $0) }
+        let compiled = filter.flatMap { self.filters[$0] }
         let streams = try await BlockingWork.run {
             var specification = specification
+            specification.annotations[SeccompCache.annotation] = compiled
             for edits in try CDIEdits.resolve(for: record.config) { try edits.apply(to: &specification) }
             try JSONFile.write(specification, to: bundle + "/config.json", durable: false)
             return try ContainerIO(context: self.context).makeStreams(record)
         }
-        let refusal = try await self.tasks.create(id, in: sandbox, root: root, streams: streams)
+        let refusal = try await self.tasks.create(id, in: sandbox, ociRuntime: ociRuntime, root: root, streams: streams)
+        if let filter, compiled == nil, refusal.isEmpty {
+            self.filters.learn(filter, from: self.context.paths.ociState(of: id))
+        }
         try self.records.containers.update(id) {
             $0.state = .created
             $0.message = refusal
@@ -203,6 +211,8 @@ struct ContainerFactory: Sendable {
             $0.source = "overlay"
             let lower = layers.reversed().joined(separator: ":")
             $0.options = ["lowerdir=\(lower)", "upperdir=\(files)/upper", "workdir=\(files)/work"]
+            // Unmounting would otherwise sync the whole disk, for a layer that is never mounted again.
+            if RuntimeContext.kernelRelease >= (5, 10) { $0.options.append("volatile") }
         }
     }
 

@@ -119,7 +119,9 @@ struct ContainerManager: Sendable {
             if resources.memorySwapLimitInBytes == 0, record.config.linux.resources.memorySwapLimitInBytes != 0 {
                 resources.memorySwapLimitInBytes = resources.memoryLimitInBytes
             }
-            let json = try JSONFile.encode(OCISpecification.Resources(resources))
+            let hasQuota = record.config.linux.resources.cpuQuota > 0
+            let limits = OCISpecification.Resources(resources).applicable(on: self.context.host, hasQuota: hasQuota)
+            let json = try JSONFile.encode(limits)
             _ = try await self.shims.find(record.sandboxID).call(
                 ShimTask.TaskService.update,
                 ShimTask.UpdateTaskRequest {

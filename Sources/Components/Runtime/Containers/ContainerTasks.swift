@@ -12,7 +12,13 @@ struct ContainerTasks: Sendable {
 
     /// Creates the task of a container whose bundle is ready.
     /// - Returns: the message with which its start is to fail; empty when it can start.
-    func create(_ id: String, in sandbox: SandboxRecord, root: ContainerdTypes.Mount, streams: AddedProcess.Streams)
+    func create(
+        _ id: String,
+        in sandbox: SandboxRecord,
+        ociRuntime: String,
+        root: ContainerdTypes.Mount,
+        streams: AddedProcess.Streams
+    )
         async throws -> String
     {
         let shim = try await self.shims.start(sandbox.id)
@@ -24,7 +30,7 @@ struct ContainerTasks: Sendable {
             $0.stdin = streams.input
             $0.stdout = streams.output
             $0.stderr = streams.error
-            $0.options = self.shimOptions(sandbox)
+            $0.options = self.shimOptions(ociRuntime)
         }
         do {
             _ = try await shim.call(ShimTask.TaskService.create, task)
@@ -36,20 +42,26 @@ struct ContainerTasks: Sendable {
         }
     }
 
-    private func shimOptions(_ sandbox: SandboxRecord) -> Google.AnyValue {
+    private func shimOptions(_ ociRuntime: String) -> Google.AnyValue {
         Google.AnyValue {
             $0.typeUrl = "containerd.runc.v1.Options"
             $0.value =
                 RuncOptions.Options {
-                    $0.binaryName = self.ociRuntime(of: sandbox)
+                    $0.binaryName = ociRuntime
                     $0.root = self.context.paths.ociState
                 }.protobuf()
         }
     }
 
-    /// The OCI runtime's program for a sandbox's containers.
-    private func ociRuntime(of sandbox: SandboxRecord?) -> String {
-        self.handlers.program(sandbox?.runtimeHandler ?? "")
+    /// Has the OCI runtime that made a container delete it. Shims note that program in the bundle. Blocks.
+    private func deleteWithoutShim(_ id: String) {
+        let noted = Files.line(self.context.paths.bundle(id) + "/runtime")?.split(separator: "\n").first
+        let child = Child(
+            path: noted.map(String.init) ?? self.handlers.choice.fallback,
+            arguments: ["--root", Files.parent(self.context.paths.ociState(of: id)), "delete", "--force", id],
+            environment: ["PATH=/usr/sbin:/usr/bin:/sbin:/bin"]
+        )
+        _ = try? child.run(silenceMilliseconds: 30_000)
     }
 
     /// Returns a container's state from its shim; nil if the shim is gone or does not know the container. The call is
@@ -86,17 +98,10 @@ struct ContainerTasks: Sendable {
         let bundle = self.context.paths.bundle(id)
         guard Files.exists(bundle) else { return }
         try? await self.deleteTask(record)
-        let root = "\(self.context.paths.ociState)/\(ShimTable.namespace)"
-        let arguments = ["--root", root, "delete", "--force", id]
-        let child = Child(
-            path: self.ociRuntime(of: self.records.sandboxes[record.sandboxID]),
-            arguments: arguments,
-            environment: ["PATH=/usr/sbin:/usr/bin:/sbin:/bin"]
-        )
         try? await BlockingWork.run {
             ContainerIO(context: self.context).releaseLog(id)
             // The container's state is still there if the shim was gone or failed to delete it.
-            if Files.exists("\(root)/\(id)") { _ = try? child.run(silenceMilliseconds: 30_000) }
+            if Files.exists(self.context.paths.ociState(of: id)) { self.deleteWithoutShim(id) }
             // A shim that was killed leaves its sockets.
             try? Files.remove(self.context.paths.attachSocket(id))
             for directory in self.context.host.cgroups.directories(record.cgroup) {

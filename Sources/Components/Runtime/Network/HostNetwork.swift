@@ -12,9 +12,11 @@ struct HostNetwork {
     /// The non-empty chains of the nftables `nat` tables. The names of IPv6 chains have `ipv6Suffix` appended.
     private let chains: Set<String>
 
-    /// - Parameter hasPorts: whether any pod has ports on the host.
-    init(hasPorts: Bool) throws(SyscallError) {
-        self.links = try HostLinks()
+    /// - Parameters:
+    ///   - hasPorts: whether any pod has ports on the host.
+    ///   - links: the names of the links that matter; nil for all.
+    init(hasPorts: Bool, only links: [String]? = nil) throws(SyscallError) {
+        self.links = try HostLinks(only: links)
         self.chains = hasPorts ? try Self.readChains() : []
     }
 
@@ -23,8 +25,8 @@ struct HostNetwork {
     /// - Parameter result: what the CNI plugins answered for the pod.
     func anchors(of result: JSONValue, network: String, sandboxID: String) -> Set<String> {
         var anchors: Set<String> = []
-        for interface in result["interfaces"]?.array ?? [] where (interface["sandbox"]?.string ?? "").isEmpty {
-            guard let name = interface["name"]?.string, let link = self.links.links[name], link.isUp else { continue }
+        for name in Self.links(in: result) {
+            guard let link = self.links.links[name], link.isUp else { continue }
             anchors.insert(link.bridge.map { "link \(name) in \($0)" } ?? "link \(name)")
         }
         for address in (result["ips"]?.array ?? []).compactMap({ $0["gateway"]?.string })
@@ -36,6 +38,12 @@ struct HostNetwork {
             anchors.insert("chain \(name)")
         }
         return anchors
+    }
+
+    /// The names of the host's links in a CNI result.
+    static func links(in result: JSONValue) -> [String] {
+        let outside = (result["interfaces"]?.array ?? []).filter { ($0["sandbox"]?.string ?? "").isEmpty }
+        return outside.compactMap { $0["name"]?.string }
     }
 
     /// The chain in which the CNI portmap plugin forwards a pod's host ports, if iptables uses the nftables backend.

@@ -13,7 +13,8 @@ struct NetworkPlugins: Sendable {
     func add(_ list: NetworkList, _ pod: NetworkPod) throws -> NetworkResult {
         var previous: JSONValue?
         do {
-            for plugin in list.plugins where !Self.isIdle(plugin, pod) {
+            previous = try Self.inProcess("ADD") { try BuiltInBridge(list)?.add(pod) }
+            for plugin in list.plugins.dropFirst(previous == nil ? 0 : 1) where !Self.isIdle(plugin, pod) {
                 let output = try self.run("ADD", plugin: plugin, list: list, pod: pod, previous: previous)
                 previous = try JSONFile.decode(
                     JSONValue.self,
@@ -25,15 +26,14 @@ struct NetworkPlugins: Sendable {
             try? self.delete(list, pod, result: previous)
             throw error
         }
-        let addresses = (previous?["ips"]?.array ?? []).compactMap { entry in
-            entry["address"]?.string.map { String($0.prefix { $0 != "/" }) }
-        }
+        let addresses = Self.addresses(in: previous)
         guard !addresses.isEmpty else {
             try? self.delete(list, pod, result: previous)
             throw RuntimeError(.internal, "CNI network \(list.name) assigned the pod no IP")
         }
         var result = NetworkResult(addresses: addresses, result: previous ?? .null, list: list)
-        let host = try? HostNetwork(hasPorts: pod.capabilities["portMappings"] != nil)
+        let links = HostNetwork.links(in: result.result)
+        let host = try? HostNetwork(hasPorts: pod.capabilities["portMappings"] != nil, only: links)
         result.anchors = host?.anchors(of: result.result, network: list.name, sandboxID: pod.sandboxID)
         return result
     }
@@ -43,6 +43,10 @@ struct NetworkPlugins: Sendable {
         var failure: (any Error)?
         for plugin in list.plugins.reversed() where !Self.isIdle(plugin, pod) {
             do {
+                if Self.type(plugin) == "bridge", let bridge = BuiltInBridge(list) {
+                    try Self.inProcess("DEL") { try bridge.delete(pod, addresses: Self.addresses(in: result)) }
+                    continue
+                }
                 _ = try self.run(
                     "DEL",
                     plugin: plugin,
@@ -56,6 +60,21 @@ struct NetworkPlugins: Sendable {
             }
         }
         if let failure { throw failure }
+    }
+
+    /// Reports a failure of `BuiltInBridge` as one of the plugin that it stands in for.
+    private static func inProcess<Result>(_ command: String, _ body: () throws -> Result) throws -> Result {
+        do {
+            return try body()
+        } catch {
+            throw RuntimeError(.internal, "CNI plugin bridge failed (\(command))", cause: error)
+        }
+    }
+
+    private static func addresses(in result: JSONValue?) -> [String] {
+        (result?["ips"]?.array ?? []).compactMap { entry in
+            entry["address"]?.string.map { String($0.prefix { $0 != "/" }) }
+        }
     }
 
     /// portmap without ports passes its input on unchanged; leaving it out saves a process for most pods.

@@ -4,6 +4,8 @@ internal import Documents
 package enum NetworkTemplate {
     /// The CNI plugins that the configuration uses.
     static let plugins = ["bridge", "host-local", "portmap"]
+    /// The version of the CNI specification.
+    static let version = "1.0.0"
 
     /// Returns a configuration with a bridge, addresses from one range per IP family, masquerading and host ports.
     ///
@@ -18,6 +20,21 @@ package enum NetworkTemplate {
         masquerades: Bool = true,
         mtu: Int? = nil
     ) throws -> [UInt8] {
+        let chain = Self.chain(
+            bridge: bridge,
+            podCIDRs: podCIDRs,
+            dataDirectory: dataDirectory,
+            masquerades: masquerades,
+            mtu: mtu
+        )
+        let list: JSONValue = ["cniVersion": .string(Self.version), "name": .string(name), "plugins": .array(chain)]
+        return try JSONFile.encode(list)
+    }
+
+    /// Returns the plugins of that configuration.
+    static func chain(bridge: String, podCIDRs: [String], dataDirectory: String, masquerades: Bool, mtu: Int?)
+        -> [JSONValue]
+    {
         var plugin: JSONObject = [
             "type": .string("bridge"),
             "bridge": .string(bridge),
@@ -35,10 +52,7 @@ package enum NetworkTemplate {
         let ports: JSONValue = .object([
             "type": .string("portmap"), "capabilities": .object(["portMappings": .bool(true)]),
         ])
-        let list: JSONValue = .object([
-            "cniVersion": .string("1.0.0"), "name": .string(name), "plugins": .array([.object(plugin), ports]),
-        ])
-        return try JSONFile.encode(list)
+        return [.object(plugin), ports]
     }
 
     /// Returns the new content of the file that holds a template; nil if the file needs no change. Plugins that others

@@ -5,7 +5,7 @@ internal import Logging
 internal import Wire
 
 /// Attaches sandboxes to their CNI networks, releases them, and reattaches them if a host resource was removed. A pod's
-/// veth pair is made by the `bridge` plugin that `NetworkTemplate` names.
+/// veth pair is made by `BuiltInBridge`, or by a CNI plugin.
 final class PodNetworks: Sendable {
     private let context: RuntimeContext
     private let records: RecordStore

@@ -74,7 +74,7 @@ struct CRIService: Sendable {
             $0.features = CRI.RuntimeFeatures { $0.supplementalGroupsPolicy = true }
             if verbose {
                 $0.info = [
-                    "ociRuntime": engine.handlers.program(""), "cgroups": engine.context.host.cgroups.mode.rawValue,
+                    "ociRuntime": engine.handlers.choice.usual, "cgroups": engine.context.host.cgroups.mode.rawValue,
                 ]
             }
         }

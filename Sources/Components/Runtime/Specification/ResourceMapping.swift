@@ -22,4 +22,15 @@ extension OCISpecification.Resources {
         }
         if !resources.unified.isEmpty { self.unified = resources.unified }
     }
+
+    /// Returns the resources without those that an OCI runtime would needlessly fail on.
+    /// - Parameter hasQuota: whether the container has a CPU quota now.
+    func applicable(on host: SpecificationBuilder.Host, hasQuota: Bool = false) -> Self {
+        var resources = self
+        // The kubelet sets a limit for each page size, which cannot be applied without the hugetlb controller.
+        if !host.hasHugePageLimits { resources.hugepageLimits = nil }
+        // crun 1.8 cannot write "no quota" to cgroup v1.
+        if resources.cpu?.quota == -1, !hasQuota { resources.cpu?.quota = nil }
+        return resources
+    }
 }

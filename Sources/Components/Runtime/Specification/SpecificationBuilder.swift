@@ -113,15 +113,18 @@ struct SpecificationBuilder {
             if parts.count == 2 { set(String(parts[0]), String(parts[1])) }
         }
         for entry in self.config.envs { set(entry.key, String(decoding: entry.value, as: UTF8.self)) }
+        // The OCI runtime takes HOME from /etc/passwd. For a user who is not there, runc sets `/` and crun 1.8 nothing.
+        if values["HOME"] == nil, self.user.hasAccount == false {
+            let targets = self.config.mounts.map { $0.containerPath.split(separator: "/").joined(separator: "/") }
+            if !targets.contains("etc"), !targets.contains("etc/passwd") { set("HOME", "/") }
+        }
         return names.map { "\($0)=\(values[$0] ?? "")" }
     }
 
     // MARK: isolation
 
     private func linux() -> OCISpecification.Linux {
-        var resources = OCISpecification.Resources(self.config.linux.resources)
-        // The kubelet sets a limit for each page size, which cannot be applied without the hugetlb controller.
-        if !self.host.hasHugePageLimits { resources.hugepageLimits = nil }
+        var resources = OCISpecification.Resources(self.config.linux.resources).applicable(on: self.host)
         resources.devices =
             self.isPrivileged
             ? [.init(allow: true, access: "rwm")]

@@ -10,6 +10,7 @@ struct UserResolver {
         var name: String
         var user: UInt32
         var group: UInt32
+        var isListed = false
     }
 
     /// Resolves the user. CRI's user (an ID or a name) overrides the image's (`user[:group]`); the default is root.
@@ -40,13 +41,13 @@ struct UserResolver {
         if !additional.contains(group) { additional.insert(group, at: 0) }
         var seen: Set<UInt32> = []
         let unique = additional.filter { seen.insert($0).inserted }
-        return ProcessUser(user: account.user, group: group, additionalGroups: unique)
+        return ProcessUser(user: account.user, group: group, additionalGroups: unique, hasAccount: account.isListed)
     }
 
     private func account(_ wanted: String) throws -> Account {
         let entries = self.lines("etc/passwd").compactMap { fields -> Account? in
             guard fields.count >= 4, let user = UInt32(fields[2]), let group = UInt32(fields[3]) else { return nil }
-            return Account(name: fields[0], user: user, group: group)
+            return Account(name: fields[0], user: user, group: group, isListed: true)
         }
         if wanted.isEmpty { return entries.first { $0.user == 0 } ?? Account(name: "root", user: 0, group: 0) }
         if let number = UInt32(wanted) {

@@ -36,8 +36,10 @@ struct ContainerSessions: Sendable {
 
     /// The container's own process description, with another command.
     private func processDescription(_ command: [String], in id: String, terminal: Bool) throws -> [UInt8] {
+        // The rest, above all the seccomp profile, would be decoded for every exec probe.
+        struct Part: Decodable { var process: OCISpecification.Process }
         let path = self.context.paths.bundle(id) + "/config.json"
-        guard var process = try JSONFile.read(OCISpecification.self, at: path)?.process else {
+        guard var process = try JSONFile.read(Part.self, at: path)?.process else {
             throw RuntimeError(.notFound, "container \(id) has no configuration")
         }
         process.args = command

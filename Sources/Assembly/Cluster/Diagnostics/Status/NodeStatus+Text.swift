@@ -39,6 +39,7 @@ extension NodeStatus {
             ("store", TextColumns(rows: self.store.map(Self.row)).lines),
             ("history", self.history.map { [self.text($0)] } ?? []),
             ("dashboard", self.dashboard.map { [$0] } ?? []),
+            ("OCI runtime", self.ociRuntime.map { [$0] } ?? []),
             ("nodes", TextColumns(rows: nodes).lines + (self.nodes.count > Self.nodesMax ? [total] : [])),
             ("published", TextColumns(rows: ports).lines),
             ("certificates", [false, true].compactMap(self.firstExpiry)),

@@ -91,6 +91,8 @@ struct NodeStatus: Codable, Sendable {
     var history: History?
     /// The dashboard's URL, if the API server serves it.
     var dashboard: String?
+    /// The path of the built-in runtime's OCI runtime.
+    var ociRuntime: String?
     var nodes: [Node] = []
     var certificates: [Certificate] = []
     /// True if the kubelet has requested its serving certificate, and has none so far. It does not listen until then.

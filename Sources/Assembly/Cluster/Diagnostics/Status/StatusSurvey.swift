@@ -102,6 +102,7 @@ package struct StatusSurvey: Sendable {
         async let store = self.members()
         async let skew = self.clockSkew()
         async let inventory = try? self.node.inventory()
+        async let ociRuntime = try? self.node.ociRuntime()
         async let nodes = try? self.node.askAPI { [options] in try await Self.nodes($0, options: options) }
         async let failure = self.apiFailure()
         async let history = try? self.node.askAPI {
@@ -121,6 +122,7 @@ package struct StatusSurvey: Sendable {
                 status.dashboard = "https://\(endpoint)\(APIServer.dashboardPath)"
             }
         }
+        status.ociRuntime = await ociRuntime
         let answer = await inventory
         if answer == nil {
             status.components.removeAll { $0.name == "runtime" && $0.failure == nil }

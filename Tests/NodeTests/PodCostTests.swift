@@ -1,0 +1,96 @@
+import Linux
+import RPC
+import Runtime
+import TestSupport
+import Testing
+import Wire
+
+/// The programs that a pod's life takes, and the work that the runtime does in their place.
+@Suite(asRoot, .serialized) struct PodCostTests {
+    /// Puts scripts before crun and the CNI plugins that note each call in the file `calls`.
+    private func noteCalls(_ runtime: RuntimeFixture) throws {
+        for path in ["/usr/bin/crun"] + ["bridge", "host-local", "portmap"].map({ "/usr/lib/cni/" + $0 }) {
+            let name = try #require(path.split(separator: "/").last)
+            let script = """
+                #!/bin/sh
+                echo \(name) $CNI_COMMAND $7 >> \(runtime.scratch)/calls
+                exec \(path) "$@"
+
+                """
+            try Files.write(Array(script.utf8), to: "\(runtime.scratch)/\(name)", mode: 0o755)
+        }
+    }
+
+    private func takeCalls(_ runtime: RuntimeFixture) throws -> [String] {
+        let calls = Files.line(runtime.scratch + "/calls") ?? ""
+        try Files.remove(runtime.scratch + "/calls")
+        return calls.split(separator: "\n").map(String.init)
+    }
+
+    /// Starts a pod with the default seccomp profile, no CPU quota, and a user whom the image does not know.
+    private func start(_ name: String, in runtime: RuntimeFixture) async throws -> (sandbox: String, id: String) {
+        let pod = runtime.sandboxConfig(name)
+        let request = CRI.RunPodSandboxRequest { ($0.config, $0.runtimeHandler) = (pod, "noted") }
+        let sandbox = try await runtime.client.call(CRI.RuntimeService.runPodSandbox, request).podSandboxId
+        var config = runtime.containerConfig("c", "sleep 1000")
+        config.linux.securityContext.seccompProfilePath = "runtime/default"
+        config.linux.securityContext.runAsUser = CRI.Int64Value { $0.value = 4321 }
+        config.linux.resources.cpuQuota = -1
+        let id = try await runtime.createContainer(sandbox, pod, config)
+        try await runtime.startContainer(id)
+        return (sandbox, id)
+    }
+
+    @Test func aPodTakesOneShimAndThreeCallsOfCrun() async throws {
+        try await RuntimeFixture.run(handlers: ["noted": "crun"]) { runtime in
+            try await runtime.importBusybox()
+            try self.noteCalls(runtime)
+            let first = try await self.start("first", in: runtime)
+            #expect(try self.takeCalls(runtime) == ["bridge ADD", "host-local ADD", "crun create", "crun start"])
+            let second = try await self.start("second", in: runtime)
+            #expect(try self.takeCalls(runtime) == ["crun create", "crun start"])
+            #expect(try HostTraces(runtime).shims == 2)
+
+            let bundle = Files.line("\(runtime.configuration.state)/containers/\(second.id)/config.json")
+            #expect(bundle?.contains("run.oci.seccomp_bpf_data") == true, "the filter is compiled only once")
+            let script = "echo $HOME; busybox stat -Lc %u /proc/self/fd/0; busybox grep Seccomp: /proc/1/status"
+            #expect(try await runtime.exec(second.id, script).output == "/\n0\nSeccomp:\t2\n")
+            #expect(try self.takeCalls(runtime) == ["crun exec"])
+
+            for pod in [first, second] { try await runtime.removeSandbox(pod.sandbox) }
+            #expect(try self.takeCalls(runtime) == ["crun delete", "crun delete"])
+            #expect(try HostTraces(runtime).isClean)
+        }
+    }
+
+    @Test func thePluginsAndTheRuntimeUndoEachOthersWork() async throws {
+        try await RuntimeFixture.run(handlers: ["noted": "crun"]) { runtime in
+            try await runtime.importBusybox()
+            try self.noteCalls(runtime)
+            let pods = [try await self.start("first", in: runtime), try await self.start("second", in: runtime)]
+            let script = "ip route | busybox sed 's/src .*//'; ip -4 -o addr show eth0 | busybox cut -d/ -f2"
+            let original = try await runtime.exec(pods[0].id, script).output
+            #expect(original.hasPrefix("default via"))
+            #expect(try await runtime.exec(pods[1].id, script).output == original)
+
+            let network = try #require(try Files.names(in: runtime.scratch + "/ipam").first)
+            func reserved() throws -> [String] {
+                try Files.names(in: "\(runtime.scratch)/ipam/\(network)").filter { $0.hasPrefix("10.") }
+            }
+            #expect(try reserved().map { $0.suffix(2) } == [".2", ".3"])
+            try await runtime.removeSandbox(pods[0].sandbox)
+            let address = try #require(try reserved().first)
+            #expect(address.hasSuffix(".3"))
+            let configuration = """
+                {"cniVersion": "1.0.0", "name": "\(network)", "type": "bridge", "ipam": {"type": "host-local",
+                 "dataDir": "\(runtime.scratch)/ipam", "subnet": "\(address.dropLast())0/24"}}
+                """
+            let environment = [
+                "CNI_COMMAND=DEL", "CNI_CONTAINERID=\(pods[1].sandbox)", "CNI_IFNAME=eth0", "CNI_PATH=/usr/lib/cni",
+            ]
+            let plugin = Child(path: "/usr/lib/cni/host-local", arguments: [], environment: environment)
+            #expect(try plugin.run(input: Array(configuration.utf8), silenceMilliseconds: 60_000).status == 0)
+            #expect(try reserved().isEmpty)
+        }
+    }
+}

@@ -1,0 +1,46 @@
+import Testing
+import Wire
+
+@testable import Runtime
+
+/// Which OCI runtime a container gets.
+struct OCIRuntimeChoiceTests {
+    private func choice(
+        _ configuration: RuntimeConfiguration = RuntimeConfiguration(),
+        kernel: (Int, Int) = (6, 1),
+        installed: [String] = ["crun", "runc"]
+    ) throws -> OCIRuntimeChoice {
+        try OCIRuntimeChoice(configuration, kernel: kernel) { installed.contains($0) ? "/" + $0 : nil }
+    }
+
+    @Test func crunIsPreferredWhereItWorks() throws {
+        #expect(try self.choice().usual == "/crun")
+        #expect(try self.choice(installed: ["runc"]).usual == "/runc")
+        #expect(try self.choice(installed: ["crun"]).fallback == "/crun")
+        #expect(try self.choice(kernel: (5, 10)).usual == "/runc")
+        #expect(try self.choice(RuntimeConfiguration(foreignShimPath: "/shim")).usual == "/runc")
+        #expect(try self.choice(RuntimeConfiguration(ociRuntime: "runc")).usual == "/runc")
+        #expect(try self.choice(RuntimeConfiguration(ociRuntime: "crun")).fallback == "/crun")
+        #expect(throws: RuntimeError.self) { try self.choice(installed: []) }
+    }
+
+    @Test func podsOfEarlierVersionsAndRecursiveMountsGetRunc() throws {
+        let handlers = RuntimeHandlers(try self.choice(), others: ["other": "/other"])
+        var sandbox = SandboxRecord(
+            id: "a",
+            configuration: CRI.PodSandboxConfig(),
+            runtimeHandler: "",
+            createdAt: 0,
+            cgroupParent: ""
+        )
+        let plain = CRI.ContainerConfig()
+        let recursive = CRI.ContainerConfig { $0.mounts = [CRI.Mount { $0.recursiveReadOnly = true }] }
+        #expect(handlers.program(for: plain, in: sandbox) == "/crun")
+        #expect(handlers.program(for: recursive, in: sandbox) == "/runc")
+        sandbox.shimKnowsCrun = nil
+        sandbox = try JSONFile.decode(SandboxRecord.self, from: try JSONFile.encode(sandbox), "record")
+        #expect(handlers.program(for: plain, in: sandbox) == "/runc")
+        sandbox.runtimeHandler = "other"
+        #expect(handlers.program(for: plain, in: sandbox) == "/other")
+    }
+}
