@@ -78,9 +78,8 @@ struct HollowKubelet: Sendable {
                 "lastHeartbeatTime": self.now,
             ]
         }
-        let status: JSONValue = [
-            "conditions": .array(conditions), "addresses": [["type": "InternalIP", "address": self.address(1)]],
-        ]
+        // The node has no address, because the API server would ask it for metrics.
+        let status: JSONValue = ["conditions": .array(conditions)]
         try await self.patch(CoreV1.Node.self, ObjectKey(name: self.name), status: status, as: .nodeStatus)
     }
 
