@@ -7,8 +7,8 @@ package struct VethPair: Sendable {
     /// One end of the pair.
     package struct End: Sendable {
         package let name: String
-        /// A random, locally administered unicast address.
-        package let mac: [UInt8] = [0x02] + (0..<5).map { _ in UInt8.random(in: 0...UInt8.max) }
+        /// A random, locally administered unicast address. It is high, because a bridge may adopt the lowest.
+        package let mac: [UInt8] = [0xFE] + (0..<5).map { _ in UInt8.random(in: 0...UInt8.max) }
     }
 
     /// The port of the bridge, with a random name.
