@@ -16,14 +16,15 @@ struct NodeRuntime: Sendable {
 
     /// Starts the runtime of a `martlet`, or else containerd, and returns when it answers.
     /// - Parameter layout: the OCI layout of an image to import.
-    static func start(martlet: String?, image layout: String, masquerades: Bool) async throws -> NodeRuntime {
+    static func start(martlet: String?, image layout: String) async throws -> NodeRuntime {
         let (directory, state) = (IsolatedRun.current.directory + "/runtime", IsolatedRun.current.stateDirectory)
         let (socket, root) = (directory + "/cri.sock", directory + "/root")
         for name in ["cni", "logs"] { try Files.makeDirectories("\(directory)/\(name)") }
+        // As with `martlet up`, masquerading is not the work of each pod's start.
         let network = try NetworkTemplate.bridge(
             podCIDRs: ["10.251.0.0/24"],
             dataDirectory: state + "/ipam",
-            masquerades: masquerades
+            masquerades: false
         )
         try Files.write(network, to: directory + "/cni/10-bench.conflist")
         let own =

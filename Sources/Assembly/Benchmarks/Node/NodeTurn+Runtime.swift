@@ -3,7 +3,7 @@ internal import Linux
 extension NodeTurn {
     /// Starts a container runtime, and measures it through its CRI.
     func measureRuntime() async throws {
-        let runtime = try await NodeRuntime.start(martlet: self.martlet, image: Self.makeImage(), masquerades: true)
+        let runtime = try await NodeRuntime.start(martlet: self.martlet, image: Self.makeImage())
         let (pods, pulls, together) = (self.options.pods, self.options.pulls, self.options.criTogether)
         // The first pod is slower, so it is not measured.
         _ = try await NodePod("first", runtime).live()

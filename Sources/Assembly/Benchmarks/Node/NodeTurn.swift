@@ -53,8 +53,7 @@ struct NodeTurn {
     }
 
     private func measureKubernetes() async throws {
-        // As on Martlet's node, masquerading is not the work of each pod's start.
-        let runtime = try await NodeRuntime.start(martlet: nil, image: Self.makeImage(), masquerades: false)
+        let runtime = try await NodeRuntime.start(martlet: nil, image: Self.makeImage())
         try await KubernetesServers.with(programs: self.options.comparison.kubernetesPrograms) { servers in
             let run = IsolatedRun.current
             let arguments = [
