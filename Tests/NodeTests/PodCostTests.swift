@@ -36,6 +36,8 @@ import Wire
         config.linux.securityContext.seccompProfilePath = "runtime/default"
         config.linux.securityContext.runAsUser = CRI.Int64Value { $0.value = 4321 }
         config.linux.resources.cpuQuota = -1
+        config.linux.resources.memoryLimitInBytes = 64 << 20
+        config.linux.resources.memorySwapLimitInBytes = 64 << 20
         let id = try await runtime.createContainer(sandbox, pod, config)
         try await runtime.startContainer(id)
         return (sandbox, id)
@@ -56,6 +58,16 @@ import Wire
             let script = "echo $HOME; busybox stat -Lc %u /proc/self/fd/0; busybox grep Seccomp: /proc/1/status"
             #expect(try await runtime.exec(second.id, script).output == "/\n0\nSeccomp:\t2\n")
             #expect(try self.takeCalls(runtime) == ["crun exec"])
+
+            for bytes: Int64 in [128 << 20, 32 << 20] {
+                let resize = CRI.UpdateContainerResourcesRequest {
+                    ($0.containerId, $0.linux.memoryLimitInBytes) = (second.id, bytes)
+                }
+                _ = try await runtime.client.call(CRI.RuntimeService.updateContainerResources, resize)
+                let read = "cd /sys/fs/cgroup; busybox cat memory.max memory/memory.limit_in_bytes"
+                #expect(try await runtime.exec(second.id, read).output == "\(bytes)\n")
+                #expect(try self.takeCalls(runtime) == ["crun exec"], "a resize takes no process")
+            }
 
             for pod in [first, second] { try await runtime.removeSandbox(pod.sandbox) }
             #expect(try self.takeCalls(runtime) == ["crun delete", "crun delete"])

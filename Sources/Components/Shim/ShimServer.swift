@@ -33,6 +33,8 @@ final class ShimServer {
     private func collect() {
         while let signal = try? self.reaper.nextSignal() { _ = signal }
         while let exit = try? self.reaper.nextExit() { self.service.childEnded(exit) }
+        // After a call of the OCI runtime, the shim mostly sleeps for a long time.
+        CurrentProcess.returnFreedMemory()
     }
 
     private func accept() {

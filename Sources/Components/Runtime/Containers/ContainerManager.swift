@@ -102,7 +102,7 @@ struct ContainerManager: Sendable {
 
     // MARK: update
 
-    /// Changes the limits of a running or created container through the OCI runtime.
+    /// Changes the limits of a running or created container.
     func updateResources(_ id: String, _ resources: CRI.LinuxContainerResources) async throws {
         guard let id = self.records.containers.id(id) else {
             throw RuntimeError(.notFound, "container \(id) not found")
@@ -119,26 +119,38 @@ struct ContainerManager: Sendable {
             if resources.memorySwapLimitInBytes == 0, record.config.linux.resources.memorySwapLimitInBytes != 0 {
                 resources.memorySwapLimitInBytes = resources.memoryLimitInBytes
             }
-            let hasQuota = record.config.linux.resources.cpuQuota > 0
-            let limits = OCISpecification.Resources(resources).applicable(on: self.context.host, hasQuota: hasQuota)
-            let json = try JSONFile.encode(limits)
-            _ = try await self.shims.find(record.sandboxID).call(
-                ShimTask.TaskService.update,
-                ShimTask.UpdateTaskRequest {
-                    $0.id = id
-                    $0.resources = Google.AnyValue {
-                        $0.typeUrl = "types.containerd.io/opencontainers/runtime-spec/1/LinuxResources"
-                        $0.value = json
-                    }
-                },
-                timeout: .seconds(30)
-            )
+            try await self.apply(resources, to: record)
             self.records.containers.note(id) { record in
                 var config = record.config
                 config.linux.resources = Self.merged(config.linux.resources, with: resources)
                 record.config = config
             }
         }
+    }
+
+    private func apply(_ resources: CRI.LinuxContainerResources, to record: ContainerRecord) async throws {
+        let (old, cgroups) = (record.config.linux.resources, self.context.host.cgroups)
+        // runc remembers the limits, and would restore them with its next update.
+        if self.tasks.ociRuntime(of: record.id).hasSuffix("/crun"),
+            let resize = CgroupResize(from: old, to: Self.merged(old, with: resources), isUnified: cgroups.isUnified),
+            try await BlockingWork.run(.common, { resize.apply(to: record.cgroup, in: cgroups) })
+        {
+            return
+        }
+        let hasQuota = old.cpuQuota > 0
+        let limits = OCISpecification.Resources(resources).applicable(on: self.context.host, hasQuota: hasQuota)
+        let json = try JSONFile.encode(limits)
+        _ = try await self.shims.find(record.sandboxID).call(
+            ShimTask.TaskService.update,
+            ShimTask.UpdateTaskRequest {
+                $0.id = record.id
+                $0.resources = Google.AnyValue {
+                    $0.typeUrl = "types.containerd.io/opencontainers/runtime-spec/1/LinuxResources"
+                    $0.value = json
+                }
+            },
+            timeout: .seconds(30)
+        )
     }
 
     /// The resources with every field replaced that the change sets.

@@ -53,11 +53,16 @@ struct ContainerTasks: Sendable {
         }
     }
 
-    /// Has the OCI runtime that made a container delete it. Shims note that program in the bundle. Blocks.
-    private func deleteWithoutShim(_ id: String) {
+    /// The OCI runtime that made a container, which shims note in the bundle.
+    func ociRuntime(of id: String) -> String {
         let noted = Files.line(self.context.paths.bundle(id) + "/runtime")?.split(separator: "\n").first
+        return noted.map(String.init) ?? self.handlers.choice.fallback
+    }
+
+    /// Has the OCI runtime delete a container. Blocks.
+    private func deleteWithoutShim(_ id: String) {
         let child = Child(
-            path: noted.map(String.init) ?? self.handlers.choice.fallback,
+            path: self.ociRuntime(of: id),
             arguments: ["--root", Files.parent(self.context.paths.ociState(of: id)), "delete", "--force", id],
             environment: ["PATH=/usr/sbin:/usr/bin:/sbin:/bin"]
         )

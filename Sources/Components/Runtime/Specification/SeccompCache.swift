@@ -27,11 +27,14 @@ final class SeccompCache: Sendable {
 
     /// Keeps the program that is in the OCI runtime's directory of a created container, if there is one.
     func learn(_ key: Key, from directory: String) {
-        guard let bytes = try? Files.read(directory + "/seccomp.bpf", upTo: Self.programBytesMax), !bytes.isEmpty
+        guard let bytes = try? Files.read(directory + "/seccomp.bpf", upTo: Self.programBytesMax),
+            var program = SeccompProgram(bytes)
         else { return }
+        program.mergeRanges()
+        let text = Base64.encode(program.bytes)
         self.programs.withLock { programs in
             if programs.count >= Self.entriesMax { _ = programs.popFirst() }
-            programs[key] = Base64.encode(bytes)
+            programs[key] = text
         }
     }
 }
