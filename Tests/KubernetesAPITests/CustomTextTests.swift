@@ -36,7 +36,7 @@ struct CustomTextTests {
         }
         let text =
             #"{"apiVersion":"example.com/v1","kind":"Widget","metadata":{"name":"w","uid":"u"},"spec":{"#
-            + #""open":{"k\"":[null,true,-10],"k1":{}},"parts":[{"name":"\u003c\nü","weight":2.5}],"size":10}}"#
+            + #""open":{"a":{"k\"":[null,true,-10],"k1":{}}},"parts":[{"name":"\u003c\nü","weight":2.5}],"size":10}}"#
         let stored = Array((text + "\n").utf8)
         #expect(passes(stored))
         let edits = [
