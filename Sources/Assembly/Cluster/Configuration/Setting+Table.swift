@@ -11,6 +11,7 @@ extension Setting {
             "secure-port", "feature-gates", "etcd-servers", "etcd-cafile", "etcd-certfile", "etcd-keyfile",
             "enable-admission-plugins", "disable-admission-plugins", "admission-control-config-file",
             "audit-policy-file", "audit-log-path", "audit-log-maxsize", "audit-log-maxbackup", "audit-log-maxage",
+            "quota-backend-bytes",
         ]
         let kubelet = [
             "feature-gates", "cluster-domain", "seccomp-default", "pod-max-pids", "node-ip", "node-labels",

@@ -36,16 +36,15 @@ package struct MessageJSONEncoder {
 
     private mutating func fields(of message: Message, _ isFirst: inout Bool) {
         let schema = message.schema
-        guard self.isSorted else { return message.forEachMember { self.member($0, $1, of: schema, &isFirst) } }
+        guard self.isSorted else { return message.forEachMember { self.member($0, value: $1, of: schema, &isFirst) } }
         var members: [(field: FieldSchema, value: Value?)] = []
         members.reserveCapacity(8)
         message.forEachMember { members.append(($0, $1)) }
         members.sort { $0.field.jsonBytes.lexicographicallyPrecedes($1.field.jsonBytes) }
-        for (field, value) in members { self.member(field, value, of: schema, &isFirst) }
+        for (field, value) in members { self.member(field, value: value, of: schema, &isFirst) }
     }
 
-    private mutating func member(_ field: FieldSchema, _ value: Value?, of schema: MessageSchema, _ isFirst: inout Bool)
-    {
+    private mutating func member(_ field: FieldSchema, value: Value?, of schema: MessageSchema, _ isFirst: inout Bool) {
         if !isFirst { self.writer.raw("," as StaticString) }
         isFirst = false
         self.writer.string(utf8: field.jsonBytes)
