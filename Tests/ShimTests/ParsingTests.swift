@@ -109,6 +109,17 @@ import Wire
         #expect(paths.allSatisfy { $0.utf8.count == 35 })
     }
 
+    /// The messages are those of crun 1.8.1 and runc 1.1.5.
+    @Test(arguments: [
+        ("bash", #"exec: "bash": executable file not found in $PATH"#),
+        ("./run", #"exec: "./run": stat ./run: no such file or directory"#),
+    ])
+    func aMissingCommandIsReportedInRuncsWords(command: String, expected: String) {
+        let message = "executable file `\(command)` not found in $PATH: No such file or directory"
+        #expect(OCIRuntime.inRuncsWords(message) == "unable to start container process: " + expected)
+        #expect(OCIRuntime.inRuncsWords("open `\(command)`: Is a directory") == "open `\(command)`: Is a directory")
+    }
+
     /// Only what the OCI runtime itself refuses is the container's own fault, for which it is not made anew.
     @Test func refusalsOfTheOCIRuntimeAreToldFromAccidents() {
         func error(_ reason: String?, isDiskFull: Bool = false) -> TaskError {

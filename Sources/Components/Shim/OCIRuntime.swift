@@ -74,6 +74,18 @@ struct OCIRuntime: Equatable {
     /// The last error that the program logged, for the message to the caller.
     static func lastError(_ bundle: String) -> String? {
         guard let bytes = try? Files.read(self.logPath(bundle), upTo: 1 << 20) else { return nil }
-        return LogMessage.last(in: bytes)
+        return LogMessage.last(in: bytes).map(Self.inRuncsWords)
+    }
+
+    /// Rewords crun's error for a missing command. Clients look for runc's words, to try another shell for example.
+    static func inRuncsWords(_ message: String) -> String {
+        let parts = message.utf8.split(separator: UInt8(ascii: "`"))
+        guard parts.count == 3, parts[0].elementsEqual("executable file ".utf8),
+            parts[2].starts(with: " not found".utf8)
+        else { return message }
+        let command = String(decoding: parts[1], as: UTF8.self)
+        let isPath = parts[1].contains(UInt8(ascii: "/"))
+        let reason = isPath ? "stat \(command): no such file or directory" : "executable file not found in $PATH"
+        return "unable to start container process: exec: \"\(command)\": \(reason)"
     }
 }
