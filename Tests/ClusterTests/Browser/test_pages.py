@@ -127,6 +127,10 @@ class Pages(SignedInTest):
             self.gone(".box", name)
         self.count(".box.pods.good", 2)
 
+    def test_an_ingress_shows_its_requests(self):
+        self.go("ingresses.networking.k8s.io/shop/shop")
+        self.count(".chart figcaption", 2, "0/s")
+
     def test_a_custom_kind_has_its_own_columns(self):
         self.go("parcels.example.com")
         self.see(".head", "Town")

@@ -8,7 +8,10 @@ struct LogsCommand: SessionCommand {
         commandName: "logs",
         abstract: "Print the logs of containers.",
         discussion:
-            "Several logs are merged in time order. With -f, pods and containers that start later are followed too."
+            """
+            Several logs are merged in time order. With -f, pods and containers that start later are followed too. \
+            ingress/NAME and httproute/NAME print that object's access log, and ingressclass/martlet all of it.
+            """
     )
 
     @OptionGroup(title: "Connection") var global: GlobalOptions
@@ -39,6 +42,18 @@ struct LogsCommand: SessionCommand {
         guard chosen == nil || !self.allContainers else {
             throw CommandError("--all-containers=true should not be specified with container name \(chosen ?? "")")
         }
+        if let name = self.target, let log = try await IngressLog(name, session: session) {
+            guard chosen == nil, !self.previous, self.limitBytes == nil else {
+                throw CommandError("an access log has no --container, --previous or --limit-bytes")
+            }
+            let logs = try self.merged(session, container: nil)
+            return try await log.show(
+                through: logs,
+                tail: self.tail,
+                follows: self.follow,
+                ignoresErrors: self.ignoreErrors
+            )
+        }
         var scope = InformerScope(CoreV1.Pod.resource, namespace: session.namespace, labelSelector: self.selector)
         var single: CoreV1.Pod?
         if let name = self.target {
@@ -65,15 +80,7 @@ struct LogsCommand: SessionCommand {
         guard self.limitBytes == nil else {
             throw CommandError("--limit-bytes works only for a single log without --prefix: use --tail")
         }
-        let logs = MergedLogs(
-            session: session,
-            range: try self.range(),
-            container: chosen,
-            takesAllContainers: self.allContainers,
-            showsSource: self.prefix || self.allPods || TerminalStyle.output.isLive,
-            showsTime: self.timestamps,
-            streamsMax: self.maxLogRequests
-        )
+        let logs = try self.merged(session, container: chosen)
         var pods = single.map { [$0] } ?? []
         if single == nil {
             pods = try await session.client.list(
@@ -91,6 +98,18 @@ struct LogsCommand: SessionCommand {
         for failure in failures { session.terminal.writeError(CommandError.describe(failure) + "\n") }
         if let single { scope.fieldSelector = "metadata.name=\(single.metadata.name)" }
         if self.follow, !self.previous { try await logs.follow(scope, from: positions) }
+    }
+
+    private func merged(_ session: Session, container: String?) throws -> MergedLogs {
+        MergedLogs(
+            session: session,
+            range: try self.range(),
+            container: container,
+            takesAllContainers: self.allContainers,
+            showsSource: self.prefix || self.allPods || TerminalStyle.output.isLive,
+            showsTime: self.timestamps,
+            streamsMax: self.maxLogRequests
+        )
     }
 
     /// The parameters that choose the lines.

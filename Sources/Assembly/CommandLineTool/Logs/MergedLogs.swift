@@ -8,7 +8,8 @@ struct MergedLogs: Sendable {
     /// The time of the last line that was printed, by container ID.
     typealias Positions = [String: Instant]
 
-    private struct Source: Sendable {
+    /// One log.
+    struct Source: Sendable {
         /// The ID of the container's latest run; nil if it has not started.
         var id: String?
         var prefix: [UInt8]
@@ -28,9 +29,14 @@ struct MergedLogs: Sendable {
 
     /// Prints what the pods have logged so far, in time order.
     func printPresent(of pods: [CoreV1.Pod]) async -> (positions: Positions, failures: [any Error]) {
+        await self.printPresent(of: pods.flatMap(self.sources), last: .max)
+    }
+
+    /// Prints the last lines of all sources together, in time order.
+    func printPresent(of sources: [Source], last count: Int) async -> (positions: Positions, failures: [any Error]) {
         var (positions, failures, all) = (Positions(), [any Error](), [(line: TimedLines.Line, source: Source)]())
         // The logs are read one after the other, since streams that wait their turn would stall their connection.
-        for source in pods.flatMap(self.sources) {
+        for source in sources {
             await failures.collect {
                 var lines = try await self.open(source, self.range)
                 positions[source.id ?? ""] = Instant(nanosecondsSinceEpoch: 0)
@@ -40,7 +46,9 @@ struct MergedLogs: Sendable {
                 }
             }
         }
-        for (line, source) in all.sorted(by: { $0.line.time < $1.line.time }) { self.write(line, of: source) }
+        for (line, source) in all.sorted(by: { $0.line.time < $1.line.time }).suffix(count) {
+            self.write(line, of: source)
+        }
         return (positions, failures)
     }
 
@@ -55,9 +63,7 @@ struct MergedLogs: Sendable {
                 for source in change.present.flatMap(self.sources) {
                     guard let id = source.id, followed.insert(id).inserted else { continue }
                     guard streams.add(1, ordering: .relaxed).oldValue < self.streamsMax else {
-                        throw CommandError(
-                            "there are more than \(self.streamsMax) logs to follow: raise --max-log-requests"
-                        )
+                        throw self.tooManyStreams
                     }
                     group.addTask { @Sendable in
                         defer { streams.subtract(1, ordering: .relaxed) }
@@ -75,6 +81,25 @@ struct MergedLogs: Sendable {
                 return isOver.isEmpty ? !scope.fieldSelector.isEmpty : isOver.values.allSatisfy(\.self)
             }
         }
+    }
+
+    /// Prints the new lines of a fixed set of sources, until all of them have ended.
+    func follow(_ sources: [Source], from positions: Positions) async throws {
+        guard sources.count <= self.streamsMax else { throw self.tooManyStreams }
+        let writing = Mutex(())
+        await withDiscardingTaskGroup { group in
+            for source in sources {
+                group.addTask { @Sendable in
+                    await self.follow(source, after: positions[source.id ?? ""]) { line in
+                        writing.withLock { _ in self.write(line, of: source) }
+                    }
+                }
+            }
+        }
+    }
+
+    private var tooManyStreams: CommandError {
+        CommandError("there are more than \(self.streamsMax) logs to follow: raise --max-log-requests")
     }
 
     private func follow(_ source: Source, after position: Instant?, show: (TimedLines.Line) -> Void) async {

@@ -180,7 +180,7 @@ package final class APIServer: Sendable {
             customMetrics: CustomMetricsEndpoint(
                 stored: stored,
                 services: aggregator?.services,
-                scraper: PodScraper(clock: clock, logger: logger)
+                scraper: PodScraper(kubelets: self.kubelets, clock: clock, logger: logger)
             ),
             resources: resources,
             history: HistoryEndpoint(

@@ -66,6 +66,10 @@ extension Kubelet {
         package var access = AccessOptions()
         /// The handler of other nodes' requests below `/images`; nil if the node shares no images.
         package var imageServer: NodeHandler?
+        /// The access log of the node's ingress proxy, for `/ingressLogs`.
+        package var ingressLogPath: String?
+        /// Returns the metrics of the node's ingress proxy, for `/metrics/ingress`, and the process that counts them.
+        package var ingressMetrics: (@Sendable (_ origin: String?) async throws -> (MetricsWriter, String))?
         /// The maximum number of pods, which the node reports to the scheduler.
         package var maxPods = 110
         /// The size above which a container's log is rotated.

@@ -38,6 +38,9 @@ struct LogLineFilter {
     private mutating func append(_ line: ArraySlice<UInt8>, to result: inout [UInt8]) {
         let parts = line.split(separator: UInt8(ascii: " "), maxSplits: 3, omittingEmptySubsequences: false)
         guard parts.count >= 3 else { return }
+        if let prefix = self.options.streamPrefix {
+            guard parts[1].starts(with: prefix.utf8), parts[2].elementsEqual("F".utf8) else { return }
+        }
         if let since = self.options.since {
             guard let moment = Self.moment(parts[0]), moment >= since else { return }
         }

@@ -12,6 +12,8 @@ struct LogOptions: Hashable, Sendable {
     var since: Instant?
     /// The maximum number of bytes to return.
     var limitBytes: Int?
+    /// The start of the names of the streams whose whole lines are shown; nil for all entries.
+    var streamPrefix: String?
 
     init() {}
 

@@ -53,6 +53,9 @@ struct KubeletHandler: HTTPHandler {
         case "healthz":
             self.context.counters.health.record("ping", type: "healthz", isGood: true)
             try await Self.reply(response, status: 200, text: "ok")
+        case "metrics" where target.segments == ["metrics", "ingress"]:
+            try await IngressEndpoint(context: self.context).metrics(target, response)
+        case "ingressLogs": try await IngressEndpoint(context: self.context).log(target, response)
         case "metrics": try await self.metrics(target, response)
         case "configz" where target.segments.count == 1:
             let settings = ConfigurationEndpoint(configuration: self.context.configuration).json

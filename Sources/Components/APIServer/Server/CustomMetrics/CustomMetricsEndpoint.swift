@@ -3,7 +3,7 @@ internal import Documents
 internal import KubernetesAPI
 internal import Wire
 
-/// The custom metrics API (`custom.metrics.k8s.io`) over the Prometheus endpoints of pods.
+/// The custom metrics API (`custom.metrics.k8s.io`) over the Prometheus endpoints of pods, and over the ingress.
 ///
 /// It has no APIService and is not among the discovered groups, so that the manifests and charts of other adapters
 /// install as on any cluster; once one of them is registered, this one answers no more.
@@ -11,6 +11,12 @@ struct CustomMetricsEndpoint: Sendable {
     private static let group = "custom.metrics.k8s.io"
     private static let apiVersion = "\(Self.group)/v1beta1"
     private static let kind = "MetricValueList"
+    /// The kinds whose requests the ingress counts, by their resources.
+    private static let routeKinds = [
+        "ingresses.networking.k8s.io": "Ingress", "httproutes.gateway.networking.k8s.io": "HTTPRoute",
+        "grpcroutes.gateway.networking.k8s.io": "GRPCRoute", "tlsroutes.gateway.networking.k8s.io": "TLSRoute",
+        "tcproutes.gateway.networking.k8s.io": "TCPRoute",
+    ]
 
     let stored: StoredObjects
     /// The APIServices; nil if they are not served.
@@ -29,15 +35,20 @@ struct CustomMetricsEndpoint: Sendable {
         guard !info.namespace.isEmpty, !info.subresource.isEmpty, info.remainder.isEmpty else {
             throw StatusError.unknownPath
         }
+        // Kubernetes' documentation scales on an Ingress's `requests-per-second`.
+        let ingressName = "martlet_ingress_" + info.subresource.replacing("-", with: "_")
         let query = PodScraper.Query(
-            name: info.subresource,
+            name: Self.routeKinds[info.resource] == nil ? info.subresource : ingressName,
             selector: try Self.selector("metricLabelSelector", request)
         )
-        let findings = try await self.scraper.measure(query, of: self.pods(of: request))
+        let findings = try await self.scraper.measure(query, of: self.sources(of: request))
         guard !findings.measurements.isEmpty else {
             let object = info.name == "*" ? info.resource : "\(info.resource) \(info.name)"
             let reasons = findings.absences.isEmpty ? "" : " (\(findings.absences.joined(separator: "; ")))"
-            throw StatusError(.notFound, "the server could not find the metric \(query.name) for \(object)\(reasons)")
+            throw StatusError(
+                .notFound,
+                "the server could not find the metric \(info.subresource) for \(object)\(reasons)"
+            )
         }
         let items = self.items(findings.measurements, info)
         let list: JSONValue = [
@@ -48,9 +59,9 @@ struct CustomMetricsEndpoint: Sendable {
 
     /// Metrics are not listed: that would take a scrape of every pod.
     private static var resources: JSONValue {
-        let resources = ["pods/*", "services/*"].map { name -> JSONValue in
+        let resources = (["pods", "services"] + Self.routeKinds.keys.sorted()).map { name -> JSONValue in
             [
-                "name": .string(name), "singularName": "", "namespaced": true, "kind": .string(Self.kind),
+                "name": .string(name + "/*"), "singularName": "", "namespaced": true, "kind": .string(Self.kind),
                 "verbs": ["get"],
             ]
         }
@@ -58,6 +69,17 @@ struct CustomMetricsEndpoint: Sendable {
             "kind": "APIResourceList", "apiVersion": "v1", "groupVersion": .string(Self.apiVersion),
             "resources": .array(resources),
         ]
+    }
+
+    private func sources(of request: ServerRequest) async throws -> [PodScraper.Source] {
+        let info = request.info
+        guard let kind = Self.routeKinds[info.resource] else {
+            return try await self.pods(of: request).map { .pod($0) }
+        }
+        let ready = try await self.stored.list(CoreV1.Node.self).filter { node in
+            node.status.conditions.contains { $0.type == .ready && $0.status == .true }
+        }
+        return ready.map { .ingress($0, origin: "\(kind):\(info.namespace):\(info.name):") }
     }
 
     /// Returns the pods that a request is about. A Service's pods are found by its selector, because its Endpoints may
@@ -79,16 +101,16 @@ struct CustomMetricsEndpoint: Sendable {
         return try await self.stored.list(CoreV1.Pod.self, namespace: info.namespace).filter(isWanted)
     }
 
-    /// One item for each pod, or one with their sum for a Service.
+    /// One item for each pod, or one with their sum for another object.
     private func items(_ measurements: [String: PodScraper.Measurement], _ info: RequestInfo) -> [JSONValue] {
-        guard info.resource == "services" else {
+        guard info.resource != "pods" else {
             return measurements.sorted { $0.key < $1.key }.map { self.item($0.value, of: ("Pod", $0.key), info) }
         }
         let sum = PodScraper.Measurement(
             value: measurements.values.map(\.value).reduce(0, +),
             window: measurements.values.compactMap(\.window).max()
         )
-        return [self.item(sum, of: ("Service", info.name), info)]
+        return [self.item(sum, of: (Self.routeKinds[info.resource] ?? "Service", info.name), info)]
     }
 
     private func item(
@@ -100,7 +122,7 @@ struct CustomMetricsEndpoint: Sendable {
         var item: JSONObject = [
             "describedObject": [
                 "kind": .string(object.kind), "namespace": .string(info.namespace), "name": .string(object.name),
-                "apiVersion": "/v1",
+                "apiVersion": .string(info.resource.drop { $0 != "." }.dropFirst() + "/v1"),
             ],
             "metricName": .string(info.subresource),
             "timestamp": .string(TimeText.encode(seconds: self.stored.clock.now().secondsSinceEpoch)),

@@ -10,7 +10,7 @@ import { lastApplied } from '../model/yaml.js';
 import { causeChains, diagnosisGaps } from '../widgets/causes.js';
 import { ObjectTable } from '../widgets/object-table.js';
 import { badge, card, facts, objectLink, pendingState } from '../widgets/parts.js';
-import { limitsOf, roomOf, usageCharts } from '../widgets/usage.js';
+import { limitsOf, requestCharts, roomOf, usageCharts } from '../widgets/usage.js';
 
 const pairs = (map) => Object.entries(map ?? {});
 const chips = (texts) => texts?.length > 0 && h('div.chips', {}, texts.map((text) => h('span.chip', {}, text)));
@@ -100,6 +100,8 @@ function chartsOf(view, subject, podQuery, pods) {
   if (kind === kinds.nodes) return usageCharts(view, kind, identity, () => roomOf([subject.object]));
   if (kind === kinds.pods) return usageCharts(view, kind, identity, () => limitsOf([subject.object]));
   if (kind === kinds.namespaces) return usageCharts(view, kinds.pods, { namespace: identity.name });
+  const isRoute = kind.group === 'gateway.networking.k8s.io' && ['httproutes', 'grpcroutes'].includes(kind.resource);
+  if (kind === kinds.ingresses || isRoute) return requestCharts(view, kind, identity);
   return podQuery && usageCharts(view, kinds.pods, podQuery, () => limitsOf(pods.items));
 }
 

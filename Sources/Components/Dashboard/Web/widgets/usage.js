@@ -68,6 +68,32 @@ export function usageCharts(view, kind, { labelSelector, ...identity }, referenc
   return element('div.charts', {}, cpuChart.element, memoryChart.element);
 }
 
+/** Returns an element with charts of the requests to an Ingress or route, which fill while they are open. */
+export function requestCharts(view, kind, identity) {
+  const path = pathOf({ ...kind, group: 'custom.metrics.k8s.io', version: 'v1beta1', resource: kind.id }, identity);
+  const chartOf = (title, metric, metricLabelSelector) => {
+    const chart = new Chart({ title, format: (rate) => `${+rate.toFixed(1)}/s`, base: 1000 });
+    let [points, excuse] = [[], 'Loading…'];
+    async function poll() {
+      try {
+        const options = { query: { metricLabelSelector }, signal: view.signal };
+        const [item] = (await api(`${path}/${metric}`, options)).items;
+        const now = Date.parse(item.timestamp) / 1000;
+        points = [...points.filter(([time]) => time < now && time >= now - hour), [now, quantity(item.value)]];
+      } catch (error) {
+        excuse = excuseFor(error, false);
+      }
+      view.redraw();
+    }
+    poll();
+    view.every(15_000, poll);
+    view.draw(() => chart.show(points, null, excuse));
+    return chart.element;
+  };
+  return element('div.charts', {},
+    chartOf('Requests', 'requests_per_second'), chartOf('Server errors', 'responses_per_second', 'code=5xx'));
+}
+
 /** Returns what nodes offer to pods, as a reference for `usageCharts`. */
 export function roomOf(nodes) {
   const total = (resource) => sum(nodes, ({ status }) => quantity(status?.allocatable?.[resource]));
