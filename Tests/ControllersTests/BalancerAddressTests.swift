@@ -118,7 +118,9 @@ struct BalancerAddressTests {
         self.add("z") { $0.spec.ipFamilies = ["IPv4", "IPv6"] }
         self.add("y")
         self.add("x")
-        let expected = ["192.0.2.2 2001:db8:1::8", "192.0.2.3", "the pool has no free IPv4 address"]
+        let usedUp = "status.loadBalancer: the pool has no free IPv4 address; enlarge loadBalancers.pool"
+        #expect(self.cluster.events.last == "SyncLoadBalancerFailed: Error syncing load balancer: \(usedUp)")
+        let expected = ["192.0.2.2 2001:db8:1::8", "192.0.2.3", usedUp]
         #expect([self.state("z"), self.state("y"), self.state("x")] == expected)
         try self.use(pool: "192.0.2.2/31", "2001:db8:1::/64")
         #expect([self.state("z"), self.state("y"), self.state("x")] == expected)
@@ -141,6 +143,57 @@ struct BalancerAddressTests {
         self.add("first")
         self.add("web") { $0.spec.loadBalancerIP = wish }
         #expect([self.state("first"), self.state("web")] == ["192.0.2.8", state])
+    }
+
+    @Test(arguments: [
+        ("metallb.io/loadBalancerIPs", "2001:db8:1::9, 192.0.2.10", "192.0.2.10 2001:db8:1::9"),
+        ("metallb.universe.tf/loadBalancerIPs", "192.0.2.10", "192.0.2.10 2001:db8:1::8"),
+        ("kube-vip.io/loadbalancerIPs", "192.0.2.10", "192.0.2.10 2001:db8:1::8"),
+        ("metallb.io/loadBalancerIPs", "192.0.2.9,192.0.2.10", "]: 192.0.2.10 is the second address of its IP family"),
+        ("metallb.io/loadBalancerIPs", "x", "metadata.annotations[metallb.io/loadBalancerIPs]: x is not an IP address"),
+    ])
+    mutating func annotationsNameAddresses(key: String, value: String, state: String) throws {
+        try self.use(pool: "192.0.2.8/30", "2001:db8:1::8/126")
+        self.add("web") { ($0.metadata.annotations[key], $0.spec.ipFamilies) = (value, ["IPv4", "IPv6"]) }
+        #expect(self.state("web").hasSuffix(state))
+    }
+
+    private static let sharing = ["metallb.universe.tf/allow-shared-ip": "dns"]
+
+    @Test mutating func servicesWithOneKeyShareAnAddressWhileTheirPortsDiffer() throws {
+        try self.use(pool: "192.0.2.8/30")
+        self.add("tcp") { ($0.metadata.annotations, $0.spec.loadBalancerIP) = (Self.sharing, "192.0.2.10") }
+        self.add("udp") { ($0.metadata.annotations, $0.spec.ports[0].protocol) = (Self.sharing, "UDP") }
+        self.add("same") { ($0.metadata.annotations, $0.spec.loadBalancerIP) = (Self.sharing, "192.0.2.10") }
+        self.add("keyless", port: 81) { $0.spec.loadBalancerIP = "192.0.2.10" }
+        let inUse = "spec.loadBalancerIP: 192.0.2.10 is in use by service default/tcp"
+        #expect([self.state("same"), self.state("keyless")] == ["\(inUse), which has port 80/TCP too", inUse])
+        try self.use(pool: "192.0.2.8/30")
+        #expect([self.state("tcp"), self.state("udp")] == ["192.0.2.10", "192.0.2.10"])
+        self.cluster.change(CoreV1.Service.self, Self.key("udp")) { $0.spec.ports[0].protocol = "TCP" }
+        #expect([self.state("tcp"), self.state("udp")] == ["192.0.2.10", "192.0.2.8"])
+    }
+
+    @Test(arguments: [
+        ("default", "metallb.io/loadBalancerIPs", true), ("other", "metallb.io/loadBalancerIPs", false),
+        ("other", "kube-vip.io/loadbalancerIPs", true),
+    ])
+    mutating func servicesWithoutAKeyShareAnAddressThatBothName(namespace: String, key: String, isShared: Bool) throws {
+        try self.use(pool: "192.0.2.8/30")
+        self.add("first") { ($0.metadata.namespace, $0.metadata.annotations[key]) = (namespace, "192.0.2.9") }
+        self.add("web", port: 81) { $0.metadata.annotations[key] = "192.0.2.9" }
+        #expect((self.state("web") == "192.0.2.9") == isShared)
+    }
+
+    @Test mutating func servicesWithTheLocalPolicyShareAnAddressOnlyForTheSamePods() throws {
+        try self.use(pool: "192.0.2.8/30")
+        for (name, port, app) in [("a", 1 as Int32, "dns"), ("b", 2, "dns"), ("c", 3, "web")] {
+            self.add(name, port: port) {
+                ($0.metadata.annotations, $0.spec.selector) = (Self.sharing, ["app": app])
+                $0.spec.externalTrafficPolicy = "Local"
+            }
+        }
+        #expect([self.state("a"), self.state("b"), self.state("c")] == ["192.0.2.8", "192.0.2.8", "192.0.2.9"])
     }
 
     private static let ceded =

@@ -15,13 +15,15 @@ enum ControllerRights {
             }
         ) { first, _ in first }
     }()
+    private static let ownRoles = [
+        LocalVolumeControllers.account: LocalVolumeControllers.rules, SleepController.name: SleepController.rules,
+    ]
 
     /// What a controller wants and may not do.
     static func refusals(of result: Reconciliation, by controller: String) -> [String] {
         let account = ControllerAccount.key(of: controller)
         let role = account.map { "system:controller:\($0.name)" } ?? "system:kube-controller-manager"
-        let rules =
-            account?.name == LocalVolumeControllers.account ? LocalVolumeControllers.rules : Self.roles[role] ?? []
+        let rules = Self.ownRoles[account?.name ?? ""] ?? Self.roles[role] ?? []
         let writes = result.writes + [result.conclusion?(nil)].compactMap { $0 }
         var requests = writes.compactMap { Self.request($0.action) }
         if !result.events.isEmpty || result.writes.contains(where: { $0.onSuccess != nil || $0.onFailure != nil }) {

@@ -1,5 +1,6 @@
 import Core
 import Foundation
+import KubernetesAPI
 import KubernetesClient
 import Testing
 
@@ -125,6 +126,87 @@ struct NftKernelTests {
         )
         let expected = ["p3", "p3", "p3", "p2", "p2", "p3", "p2 p3", "p3", "\(net.outer(2))", "lost", "lost", "lost"]
         #expect(output.split(separator: "\n").map(String.init) == expected)
+    }
+
+    @Test(.enabled(if: isPossible, "needs root, nft, conntrack and python3"), arguments: IPFamily.allCases)
+    func nodePortsAreOpenOnlyAtTheChosenAddresses(family: IPFamily) throws {
+        let net = Network(family: family)
+        var rules = ServiceRules.dualStack()
+        rules.nodePortRanges = [try #require(CIDR(address: net.outer(1), prefixLength: net.length))]
+        var (maps, known) = (ServiceMaps(rules), NftTable?.none)
+        var web = ServicePort("web", at: net.service(7), to: [net.pod(3)])
+        web.nodePort = 30080
+        maps.set(web)
+        let output = try Self.run(
+            """
+            \(Self.setUp(net, isBridgeFiltered: true))
+            \(Self.sync(&maps, from: &known))
+            probe out \(net.outer(1)) 30080; probe out \(net.pod(1)) 30080
+            """
+        )
+        #expect(output == "p3\nrefused\n")
+    }
+
+    /// The machine outside is a second node. One pod admits the ingress; the other nobody, and then its node's address.
+    @Test(.enabled(if: isPossible, "needs root, nft, conntrack and python3"), arguments: IPFamily.allCases)
+    func policiesTellTheIngressFromItsNode(family: IPFamily) throws {
+        let net = Network(family: family)
+        var inputs = PolicyInputs()
+        let system = "metadata: {name: kube-system}"
+        inputs.update(from: nil, to: try PolicyCase.object(system) as CoreV1.Namespace)
+        for number in 1...2 {
+            let node = """
+                metadata: {name: n\(number)}
+                status: {addresses: [{type: InternalIP, address: '\(net.outer(number))'}]}
+                """
+            let pod = """
+                metadata: {namespace: x, name: p\(number + 1), labels: {app: p\(number + 1)}}
+                spec: {nodeName: n1}
+                status: {podIP: '\(net.pod(number + 1))'}
+                """
+            inputs.update(from: nil, to: try PolicyCase.object(node) as CoreV1.Node)
+            inputs.update(from: nil, to: try PolicyCase.object(pod) as CoreV1.Pod)
+        }
+        func admit(_ peer: String, to pod: String) throws {
+            let policy = """
+                metadata: {namespace: x, name: \(pod)}
+                spec: {podSelector: {matchLabels: {app: \(pod)}}, policyTypes: [Ingress], ingress: [{from: [\(peer)]}]}
+                """
+            inputs.update(from: nil, to: try PolicyCase.object(policy) as NetworkingV1.NetworkPolicy)
+        }
+        func load(on node: String, pods: IPAddress) -> String {
+            let ranges = [pods, net.pod(0)].compactMap { CIDR(address: $0, prefixLength: net.length) }
+            var compiler = PolicyCompiler(
+                tableName: "policy",
+                nodeName: node,
+                nodePodRanges: [ranges[0]],
+                bridge: "br0"
+            )
+            compiler.ingress = IngressPeer(userName: "", podRanges: [ranges[1]])
+            compiler.ingress?.account = .init(user: 0, group: 77)
+            return "nft -f - <<'RULES' || exit 1\n\(compiler.table(for: inputs).replacementScript())\nRULES"
+        }
+        try admit("{namespaceSelector: {}, podSelector: {matchLabels: {k8s-app: martlet-ingress}}}", to: "p2")
+        try admit("{podSelector: {matchLabels: {app: none}}}", to: "p3")
+        let first = load(on: "n1", pods: net.pod(0))
+        try admit("{ipBlock: {cidr: '\(net.outer(1))/\(family.bits)'}}", to: "p3")
+        let output = try Self.run(
+            """
+            \(Self.setUp(net, isBridgeFiltered: true))
+            \(first)
+            ip netns exec out \(load(on: "n2", pods: net.service(0)))
+            ip netns exec out sysctl -qw net.ipv4.ip_default_ttl=255 net.ipv6.conf.eth0.hop_limit=255
+            proxy="setpriv --regid 77 --clear-groups python3 $work/probe.py"
+            $proxy \(net.pod(2)) 8080; ip netns exec out $proxy \(net.pod(2)) 8080; probe host \(net.pod(3)) 8080
+            (
+                export CLIENT_TIMEOUT=0.3
+                $proxy \(net.pod(3)) 8080; ip netns exec out $proxy \(net.pod(3)) 8080; probe out \(net.pod(2)) 8080
+            )
+            \(load(on: "n1", pods: net.pod(0)))
+            $proxy \(net.pod(3)) 8080
+            """
+        )
+        #expect(output == "p2\np2\np3\nlost\nlost\nlost\np3\n")
     }
 
     /// Two pods behind a bridge, and a machine outside.

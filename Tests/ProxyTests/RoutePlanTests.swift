@@ -62,6 +62,7 @@ struct RoutePlanTests {
 
     @Test func aWireGuardPeerHasBothRanges() {
         let text = self.dualStackPlan(.wireguard, at: ["2001:db8::2"]).wireGuardConfiguration(privateKey: "k")
+        #expect(text.contains("\nPersistentKeepalive=25\n"))
         #expect(text.hasSuffix("Endpoint=[2001:db8::2]:51820\nAllowedIPs=fd00:1:0:2::/64,10.244.2.0/24\n"))
     }
 

@@ -133,6 +133,16 @@ struct ServiceTableTests {
         #expect(port?.guardedAddresses == [.of("192.0.2.2")])
     }
 
+    @Test func sourceRangesOfOneFamilyCloseTheOther() {
+        let service = self.service {
+            $0.spec.loadBalancerSourceRanges = ["2001:db8::/32"]
+            $0.status.loadBalancer.ingress = [CoreV1.LoadBalancerIngress { $0.ip = "192.0.2.2" }]
+        }
+        let port = self.table.ports(of: service, slices: []).first
+        #expect(port?.sourceRanges == [])
+        #expect(port?.guardedAddresses == [.of("192.0.2.2")])
+    }
+
     @Test func balancersThatAreProxiesAreNotSteppedOver() {
         let service = self.service {
             $0.status.loadBalancer.ingress = [CoreV1.LoadBalancerIPMode.vip, .proxy, nil].enumerated().map {

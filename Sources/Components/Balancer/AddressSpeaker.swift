@@ -17,6 +17,7 @@ struct AddressSpeaker {
     /// The time for which an address that the kernel refused is left to the other nodes.
     private static let refusalTime = Duration.seconds(10)
     private static let retryDelay = Duration.seconds(1)
+    private static let ingressCheckInterval = Duration.seconds(1)
     private static let framesPerPassMax = 4096
     private static let byServiceAndFamily = ObjectIndex("service and family") { message in
         let slice = DiscoveryV1.EndpointSlice(underlying: message)
@@ -27,6 +28,9 @@ struct AddressSpeaker {
     private let context: BalancerContext
     private let slices: Informer<DiscoveryV1.EndpointSlice>
     private var eligible: Set<IPAddress> = []
+    /// The addresses that this node may hold only while its ingress proxy runs.
+    private var ingressAddresses: [IPAddress] = []
+    private var ingressCheck: (isRunning: Bool, time: Instant)?
     private var held: [IPAddress: (floating: FloatingAddress, renewedAt: Instant)] = [:]
     private var refusedUntil: [IPAddress: Instant] = [:]
 
@@ -36,12 +40,15 @@ struct AddressSpeaker {
         let name = context.agent.nodeName
         context.informers.transform(InformerScope(DiscoveryV1.EndpointSlice.resource)) { message in
             var slice = DiscoveryV1.EndpointSlice(underlying: message)
-            slice.endpoints.removeAll { $0.nodeName != name || $0.conditions.ready == false }
+            // One endpoint stands for all ready ones. It has a node name if any of them is on this node.
+            let ready = slice.endpoints.filter { $0.conditions.ready != false }
+            let ownName = ready.contains { $0.nodeName == name } ? name : nil
+            slice.endpoints = ready.isEmpty ? [] : [DiscoveryV1.Endpoint { $0.nodeName = ownName }]
             slice.metadata.managedFields = []
             return slice.underlying
         }
         self.slices.onChange { old, new in
-            if old?.endpoints.isEmpty == false || new?.endpoints.isEmpty == false { context.services.noteChange() }
+            if old?.endpoints != new?.endpoints || old?.service != new?.service { context.services.noteChange() }
         }
     }
 
@@ -69,7 +76,7 @@ struct AddressSpeaker {
             if self.context.services.takeChange() {
                 let services = self.context.services.all
                 if services.isEmpty { return }
-                self.eligible = Set(services.flatMap(self.addresses))
+                self.read(services)
             }
             var heard: [AddressClaims] = []
             for _ in 0..<Self.framesPerPassMax {
@@ -79,20 +86,46 @@ struct AddressSpeaker {
             self.context.agent.logger.succeeded(to: "use the node's link")
             let now = clock.steady()
             self.refusedUntil = self.refusedUntil.filter { $0.value > now }
-            let eligible = self.eligible.subtracting(self.refusedUntil.keys)
+            let unserved = self.unservedAddresses(now: now)
+            let eligible = self.eligible.subtracting(self.refusedUntil.keys).subtracting(unserved)
             self.carryOut(election.pass(eligible: eligible, heard: heard, now: now), by: socket)
         } while (try? await clock.tick(every: AddressElection.interval)) != nil
     }
 
-    /// The addresses of a Service that this node may hold.
-    private func addresses(of service: CoreV1.Service) -> [IPAddress] {
-        guard self.context.node?.isExcludedFromLoadBalancers == false else { return [] }
-        let addresses = service.status.loadBalancer.ingress.compactMap { IPAddress($0.ip) }
-        guard service.spec.externalTrafficPolicy == .local else { return addresses }
-        return addresses.filter { address in
-            let key = "\(service.metadata.namespace)/\(service.metadata.name)/\(address.family.rawValue)"
-            return !self.slices.list(by: Self.byServiceAndFamily, key).isEmpty
+    /// Finds the addresses that this node may hold: those at which it can serve all Services.
+    private mutating func read(_ services: [CoreV1.Service]) {
+        (self.eligible, self.ingressAddresses) = ([], [])
+        guard self.context.node?.isExcludedFromLoadBalancers == false else { return }
+        var barred: Set<IPAddress> = []
+        for service in services {
+            let key = ObjectKey(service.metadata)
+            let addresses = service.status.loadBalancer.ingress.compactMap { IPAddress($0.ip) }
+            if key == self.context.agent.ingress?.service { self.ingressAddresses = addresses }
+            guard service.spec.externalTrafficPolicy == .local else {
+                self.eligible.formUnion(addresses)
+                continue
+            }
+            for address in addresses {
+                // A Service without any ready endpoint must not take the address from those that share it.
+                let endpoints = self.slices.list(by: Self.byServiceAndFamily, "\(key)/\(address.family.rawValue)")
+                    .flatMap(\.endpoints)
+                if endpoints.contains(where: { $0.nodeName != nil }) {
+                    self.eligible.insert(address)
+                } else if !endpoints.isEmpty {
+                    barred.insert(address)
+                }
+            }
         }
+        self.eligible.subtract(barred)
+    }
+
+    /// Returns the addresses of the ingress unless this node's proxy runs.
+    private mutating func unservedAddresses(now: Instant) -> [IPAddress] {
+        guard !self.ingressAddresses.isEmpty, let ingress = self.context.agent.ingress else { return [] }
+        if self.ingressCheck.map({ now - $0.time >= Self.ingressCheckInterval }) ?? true {
+            self.ingressCheck = (ingress.isRunning(), now)
+        }
+        return self.ingressCheck?.isRunning == true ? [] : self.ingressAddresses
     }
 
     private mutating func carryOut(_ outcome: AddressElection.Outcome, by socket: LinkSocket) {

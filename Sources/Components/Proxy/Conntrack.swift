@@ -26,6 +26,8 @@ enum Conntrack {
     private static let filterByProtocol: UInt32 = 1 << 3
     /// The batch size, small enough for the socket to hold an error for each deletion.
     private static let deletionsPerDatagram = 64
+    /// `TCP_CONNTRACK_TIME_WAIT` and `TCP_CONNTRACK_CLOSE`.
+    private static let closedStates: [UInt8] = [7, 8]
 
     /// Deletes the connections of a family that `isStale` picks, in one pass over the table.
     /// - Returns: their number.
@@ -35,15 +37,14 @@ enum Conntrack {
         transport: ServicePort.TransportProtocol? = nil,
         where isStale: (Flow) -> Bool
     ) throws(SyscallError) -> Int {
-        let header = [UInt8(family == .ipv4 ? AF_INET : AF_INET6), 0, 0, 0]
+        let header = Self.header(for: family)
         var deletions: [[UInt8]] = []
         try Netlink.scan(.netfilter, type: Self.get, body: header + Self.filter(for: transport)) { entry in
             let attributes = NetlinkAttributes(entry.dropFirst(4))
             // A kernel before 5.8 knows no filter.
-            guard let original = attributes.nested(CTA_TUPLE_ORIG), let request = Self.peers(of: original),
-                let reply = attributes.nested(CTA_TUPLE_REPLY).flatMap(Self.peers),
+            guard let original = attributes.nested(CTA_TUPLE_ORIG), let flow = Self.flow(of: attributes),
                 transport == nil || original.nested(CTA_TUPLE_PROTO)?.value(CTA_PROTO_NUM)?.first == transport?.number,
-                isStale(Flow(source: request.source, destination: request.destination, responder: reply.source))
+                isStale(flow)
             else { return }
             var body = header
             body.appendAttribute(CTA_TUPLE_ORIG, isNested: true) { $0 += original.bytes }
@@ -64,6 +65,27 @@ enum Conntrack {
             }
         }
         return deletions.count
+    }
+
+    /// Calls `visit` with each connection of a family, except for the TCP connections that have been closed.
+    static func scanOpenFlows(_ family: IPFamily, visit: (Flow) -> Void) throws(SyscallError) {
+        try Netlink.scan(.netfilter, type: Self.get, body: Self.header(for: family)) { entry in
+            let attributes = NetlinkAttributes(entry.dropFirst(4))
+            let state = attributes.nested(CTA_PROTOINFO)?.nested(Int(CTA_PROTOINFO_TCP.rawValue))?
+                .value(Int(CTA_PROTOINFO_TCP_STATE.rawValue))?.first
+            if !Self.closedStates.contains(state ?? 0), let flow = Self.flow(of: attributes) { visit(flow) }
+        }
+    }
+
+    private static func header(for family: IPFamily) -> [UInt8] {
+        [UInt8(family == .ipv4 ? AF_INET : AF_INET6), 0, 0, 0]
+    }
+
+    private static func flow(of entry: NetlinkAttributes) -> Flow? {
+        guard let request = entry.nested(CTA_TUPLE_ORIG).flatMap(Self.peers),
+            let reply = entry.nested(CTA_TUPLE_REPLY).flatMap(Self.peers)
+        else { return nil }
+        return Flow(source: request.source, destination: request.destination, responder: reply.source)
     }
 
     /// Returns the attributes that limit a dump to one protocol.

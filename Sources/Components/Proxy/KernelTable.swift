@@ -16,6 +16,8 @@ package struct KernelTable {
     /// The last ruleset generation in which the table was verified to be intact.
     private var verified: UInt32?
     private var looksSinceDump = 0
+    /// The kernel's refusal of the table's `queue`, which does not keep the rest of the table from being applied.
+    private(set) var queueFailure: SyscallError?
 
     /// Creates a manager that knows nothing of the kernel's table yet.
     package init(_ nft: NftClient) {
@@ -57,6 +59,7 @@ package struct KernelTable {
         let staged = isNewText && !elements.isEmpty ? table.keepingLeftovers(of: known) : table
         let start = try self.generation()
         if isNewText, let script = staged.updateScript(from: known) { try await self.apply(script) }
+        if known.queue == nil { self.insertQueue(of: table) }
         if !elements.isEmpty { try self.apply(elements, to: table, flushing: []) }
         if isNewText, let script = table.updateScript(from: staged) { try await self.apply(script) }
         self.table = table
@@ -75,6 +78,7 @@ package struct KernelTable {
             self.bulk = (0, 0)
             if !elements.isEmpty { try self.apply(elements, to: table, flushing: []) }
         }
+        self.insertQueue(of: table)
         (self.table, self.verified) = (table, start)
         try self.readBack(table, since: start)
     }
@@ -104,12 +108,25 @@ package struct KernelTable {
     }
 
     private mutating func apply(_ elements: NftBatch, to table: NftTable, flushing flushed: [String]) throws {
-        let messages = elements.messages(for: table, flushing: flushed)
+        try self.submit(elements.messages(for: table, flushing: flushed))
+        self.bulk.checksum &+= elements.checksum
+        self.bulk.count += elements.additions.count - elements.removals.count
+    }
+
+    private mutating func insertQueue(of table: NftTable) {
+        guard let queue = table.queue else { return }
+        do {
+            try self.submit(PacketQueue.insertion(of: queue, into: table))
+            self.queueFailure = nil
+        } catch {
+            self.queueFailure = error
+        }
+    }
+
+    private mutating func submit(_ messages: [UInt8]) throws(SyscallError) {
         let before = try self.generation()
         try self.openChannel().submit(messages)
         TransactionQueue.shared.record(from: before, to: try self.generation())
-        self.bulk.checksum &+= elements.checksum
-        self.bulk.count += elements.additions.count - elements.removals.count
     }
 
     private mutating func readBack(_ table: NftTable, since start: UInt32) throws {

@@ -5,6 +5,10 @@ internal import Linux
 struct NftBatch: Sendable {
     /// The number of elements that fit into one attribute, even with the longest chain name.
     private static let elementsPerMessage = 128
+    /// The `struct nfgenmsg` of the messages around a transaction, which has the subsystem as its resource ID.
+    private static let subsystem = [0, 0, 0, UInt8(NFNL_SUBSYS_NFTABLES)]
+    static let beginning = Netlink.message(type: NFNL_MSG_BATCH_BEGIN, body: Self.subsystem)
+    static let end = Netlink.message(type: NFNL_MSG_BATCH_END, body: Self.subsystem)
 
     /// The elements to remove. Removals are applied first, so an element whose value changes is in both lists.
     var removals: [NftElement] = []
@@ -21,9 +25,7 @@ struct NftBatch: Sendable {
     /// - Parameter flushed: the collections that are emptied first.
     func messages(for table: NftTable, flushing flushed: [String]) -> [UInt8] {
         func head(_ collection: String) -> [UInt8] { NftRequest.body(for: table, collection: collection) }
-        // This `struct nfgenmsg` has the subsystem as its resource ID.
-        let subsystem = [0, 0, 0, UInt8(NFNL_SUBSYS_NFTABLES)]
-        var bytes = Netlink.message(type: NFNL_MSG_BATCH_BEGIN, body: subsystem)
+        var bytes = Self.beginning
         for name in flushed { bytes += Netlink.message(type: NftRequest.removeElements.type, body: head(name)) }
         for (request, elements) in [(NftRequest.removeElements, self.removals), (.addElements, self.additions)] {
             let collections = Dictionary(grouping: elements.indices) { elements[$0].collection }
@@ -40,7 +42,7 @@ struct NftBatch: Sendable {
                 }
             }
         }
-        bytes += Netlink.message(type: NFNL_MSG_BATCH_END, body: subsystem)
+        bytes += Self.end
         return bytes
     }
 }

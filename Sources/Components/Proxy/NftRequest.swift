@@ -7,6 +7,7 @@ enum NftRequest {
     case tables
     case chains
     case rules
+    case addRule
     case sets
     case addElements
     case elements
@@ -20,6 +21,7 @@ enum NftRequest {
             case .tables: NFT_MSG_GETTABLE
             case .chains: NFT_MSG_GETCHAIN
             case .rules: NFT_MSG_GETRULE
+            case .addRule: NFT_MSG_NEWRULE
             case .sets: NFT_MSG_GETSET
             case .addElements: NFT_MSG_NEWSETELEM
             case .elements: NFT_MSG_GETSETELEM

@@ -57,6 +57,12 @@ package struct NftTable: Hashable, Sendable {
         case inet
     }
 
+    /// A rule in front of a chain's others that passes all packets to a `PacketQueue`. The chain must never change.
+    struct Queue: Hashable, Sendable {
+        var chain: String
+        var number: UInt16
+    }
+
     /// The table's name.
     package var name: String
     /// The address family, which decides the packets that the table's hooks see.
@@ -65,6 +71,7 @@ package struct NftTable: Hashable, Sendable {
     package var collections: [String: Collection] = [:]
     /// The chains by name.
     package var chains: [String: Chain] = [:]
+    var queue: Queue?
 
     /// An empty table.
     package init(name: String, family: Family = .ip) {

@@ -1,5 +1,6 @@
 package import Core
 package import KubernetesAPI
+package import KubernetesClient
 
 /// The proxy's configuration for its node.
 package struct ProxyConfiguration: Sendable {
@@ -17,12 +18,19 @@ package struct ProxyConfiguration: Sendable {
     /// This node's own versions of EndpointSlices, which replace the cluster's slices of the same names. This is how
     /// every node answers its pods' DNS queries itself.
     package var localSlices: [DiscoveryV1.EndpointSlice] = []
+    /// The ranges of the addresses at which node ports are open (`nodePortAddresses`). As with kube-proxy, they are open
+    /// at all addresses of a family that has no range.
+    package var nodePortRanges: [CIDR] = []
+    /// The nodes whose endpoints are avoided.
+    package var unreachableNodes = UnreachableNodes()
     /// The port of `/healthz` and `/livez`, at all addresses; nil for none.
     package var healthPort: UInt16?
     /// The port of `/metrics`, at `metricsAddress`; nil for none.
     package var metricsPort: UInt16?
     /// The listen address of `/metrics`.
     package var metricsAddress = "127.0.0.1"
+    /// A client with the node's own identity, which reports the Services in use. Without one, no workload sleeps.
+    package var nodeClient: KubernetesClient?
 
     /// Describes a node.
     package init(nodeName: String, podRanges: [CIDR], nodePodRanges: [CIDR]) {

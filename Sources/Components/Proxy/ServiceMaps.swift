@@ -16,6 +16,8 @@ struct ServiceMaps {
     /// The routes that won their frontends, as of the last `takeChanges`.
     private(set) var routes: [Frontend: ServiceRoute] = [:]
     private(set) var healthChecks: [UInt16: HealthCheck] = [:]
+    /// The ports of the Services that wake on request.
+    private(set) var wakingServices: [ObjectKey: [ServicePort]] = [:]
     /// The UDP frontends whose conntrack entries may be stale. The caller empties it after deleting those entries.
     var unswept: Set<Frontend> = []
 
@@ -23,7 +25,7 @@ struct ServiceMaps {
     private var claims: [Frontend: [ServiceRoute]] = [:]
     private var externalFrontends: [IPAddress: Set<Frontend>] = [:]
     private var changedFrontends: Set<Frontend> = []
-    /// The reference counts of the elements that several Services may need: cluster addresses and hairpins.
+    /// The reference counts of the elements that several Services may need, such as cluster addresses and hairpins.
     private var shared: [NftElement: Int] = [:]
     /// The shared elements whose counts have changed, and whether the kernel has them.
     private var changedShared: [NftElement: Bool] = [:]
@@ -48,17 +50,26 @@ struct ServiceMaps {
         for route in new.flatMap(ServiceRoute.all) { self.claim(route) }
         if key == Self.apiServer { self.changedFrontends.formUnion(Self.listeners(of: old + new)) }
 
-        let (before, after) = (self.rules.ownParts(of: old), self.rules.ownParts(of: new))
-        for name in before.chains.keys { self.table.chains[name] = nil }
-        for name in before.collections.keys { self.table.collections[name] = nil }
-        for (name, chain) in after.chains { self.table.chains[name] = chain }
-        for (name, set) in after.collections { self.table.collections[name] = set }
+        self.replace(self.rules.ownParts(of: old), with: self.rules.ownParts(of: new))
+        self.wakingServices[key] = new.first?.idleTime == nil ? nil : new
+        if self.wakingServices.isEmpty != (self.table.queue == nil) {
+            let wanted = self.wakingServices.isEmpty ? NftTable(name: self.table.name) : self.rules.wakeParts
+            self.replace(self.rules.wakeParts, with: wanted)
+            self.table.queue = wanted.queue
+        }
 
         // The port may be another Service's by now.
         for (number, check) in HealthCheck.all(for: old) where self.healthChecks[number] == check {
             self.healthChecks[number] = nil
         }
         for (number, check) in HealthCheck.all(for: new) { self.healthChecks[number] = check }
+    }
+
+    private mutating func replace(_ before: NftTable, with after: NftTable) {
+        for name in before.chains.keys { self.table.chains[name] = nil }
+        for name in before.collections.keys { self.table.collections[name] = nil }
+        for (name, chain) in after.chains { self.table.chains[name] = chain }
+        for (name, set) in after.collections { self.table.collections[name] = set }
     }
 
     /// The changes of elements since the last call.
@@ -142,6 +153,11 @@ struct ServiceMaps {
         let hairpins = ServiceCollection.hairpins.name(in: port.family)
         for endpoint in port.endpoints where endpoint.isLocal {
             self.count(NftElement(collection: hairpins, key: endpoint.address.bytes + endpoint.address.bytes), by: step)
+        }
+        guard port.idleTime != nil else { return }
+        let watched = ServiceRules.watchedEndpoints(in: port.family)
+        for endpoint in port.endpoints {
+            self.count(NftElement(collection: watched, key: endpoint.address.bytes + endpoint.port.nftField), by: step)
         }
     }
 

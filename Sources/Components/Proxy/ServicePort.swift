@@ -67,6 +67,11 @@ struct ServicePort: Hashable, Sendable {
     var healthCheckPort: UInt16?
     /// The endpoints that are ready, and those that are terminating but still serving.
     var endpoints: [Endpoint]
+    /// The time without connections after which the workload sleeps; nil unless the Service wakes on request.
+    var idleTime: Duration?
+
+    /// True if new connections wait until the workload has woken.
+    var isHeld: Bool { self.idleTime != nil && self.endpoints.allSatisfy(\.isEnding) }
 
     var family: IPFamily { self.clusterAddress.family }
 

@@ -41,6 +41,7 @@ package final class ServiceProxy: Sendable {
         var zone: String?
         var lastCheck: Instant?
         var mayHaveFormerTable = true
+        var waker: ServiceWaker?
     }
 
     private let configuration: ProxyConfiguration
@@ -50,6 +51,7 @@ package final class ServiceProxy: Sendable {
     private let logger: Logger
     private let state = Mutex(State())
     private let wakeup = WakeupSignal()
+    private let reporter = UseReporter()
 
     /// A proxy that watches through `client`.
     package init(
@@ -94,6 +96,13 @@ package final class ServiceProxy: Sendable {
             }
             if let port = self.configuration.metricsPort {
                 group.addPart("metrics") { await self.serveMetrics(on: port, by: servers) }
+            }
+            group.addPart("unreachable nodes") { await self.followUnreachableNodes(sources) }
+            if let client = self.configuration.nodeClient {
+                group.addPart("use reports") {
+                    let node = self.configuration.nodeName
+                    try await self.reporter.run(node: node, client: client, clock: self.clock, logger: self.logger)
+                }
             }
             group.addPart("rule sync") {
                 await informers.waitForSync()
@@ -167,6 +176,18 @@ package final class ServiceProxy: Sendable {
         return sources
     }
 
+    /// Queues the Services with an endpoint on a node that has become unreachable, or reachable again.
+    private func followUnreachableNodes(_ sources: Sources) async {
+        var known: Set<String> = []
+        while !Task.isCancelled {
+            let changed = self.configuration.unreachableNodes.names.symmetricDifference(known)
+            known.formSymmetricDifference(changed)
+            let slices = sources.slices.list().filter { $0.endpoints.contains { changed.contains($0.nodeName ?? "") } }
+            if !slices.isEmpty { self.queue { $0.changed.formUnion(slices.compactMap(\.service)) } }
+            await self.configuration.unreachableNodes.changes.wait()
+        }
+    }
+
     private func observe(_ node: CoreV1.Node?) {
         let zone = node?.metadata.labels["topology.kubernetes.io/zone"]
         let isDrained = node?.spec.taints.contains { $0.key == "ToBeDeletedByClusterAutoscaler" } ?? false
@@ -195,17 +216,20 @@ package final class ServiceProxy: Sendable {
                 let didSync = try await self.sync(&kept, from: sources, servers: servers)
                 try await self.removeFormerTable(&kept)
                 self.sweep(&kept)
+                await self.wake(&kept)
                 if didSync { try await self.clock.sleep(for: min(self.clock.steady() - start, Self.pauseMax)) }
                 try self.check(&kept)
                 self.logger.succeeded(to: "sync nftables rules")
                 retryDelay = Self.retryDelay.first
                 if kept.kernel.isKnown, kept.maps != nil {
-                    await self.wakeup.wait(orTickEvery: Self.checkInterval, on: self.clock)
+                    let interval = kept.waker == nil ? Self.checkInterval : ServiceWaker.interval
+                    await self.wakeup.wait(orTickEvery: interval, on: self.clock)
                 }
             } catch {
                 try Task.checkCancellation()
                 self.logger.failed(to: "sync nftables rules", cause: error, level: .error, patience: .zero)
                 self.queue { $0.status.failures += 1 }
+                if kept.waker != nil { self.reporter.set(nil) }
                 try await self.clock.sleep(for: retryDelay)
                 retryDelay = min(retryDelay * 2, Self.retryDelay.last)
             }
@@ -258,6 +282,26 @@ package final class ServiceProxy: Sendable {
         return true
     }
 
+    /// Serves the Services that wake on request, if there are any. A failure does not block any rule.
+    private func wake(_ kept: inout Kept) async {
+        guard let maps = kept.maps, let queue = maps.table.queue else {
+            if kept.waker.take() != nil { self.reporter.set(nil) }
+            return
+        }
+        do {
+            if let failure = kept.kernel.queueFailure {
+                throw ProxyError(.settingFailed, "the kernel needs nft_compat and xt_NFQUEUE: \(failure)")
+            }
+            kept.waker = try kept.waker ?? ServiceWaker(PacketQueue(number: queue.number) { self.wakeup.signal() })
+            self.reporter.set(try await kept.waker?.step(maps, clock: self.clock))
+            self.logger.succeeded(to: "wake Services on request")
+        } catch {
+            kept.waker = nil
+            self.reporter.set(nil)
+            self.logger.failed(to: "wake Services on request", cause: error)
+        }
+    }
+
     /// Deletes stale conntrack entries. A failure does not block any rule, and the next round tries again.
     private func sweep(_ kept: inout Kept) {
         guard kept.maps?.unswept.isEmpty == false else { return }
@@ -299,7 +343,7 @@ package final class ServiceProxy: Sendable {
     /// The ports of a Service with their endpoints; none if it is too large.
     private func ports(of service: CoreV1.Service, in sources: Sources, reader: ServiceTable) -> [ServicePort] {
         let key = ObjectKey(service.metadata)
-        let slices = self.slices(of: key, in: sources)
+        let slices = self.configuration.unreachableNodes.removed(from: self.slices(of: key, in: sources))
         let count = ServiceTable.entryCount(of: service, slices: slices)
         guard count > ServiceTable.entriesMax else { return reader.ports(of: service, slices: slices) }
         self.logger.error(
@@ -321,7 +365,8 @@ package final class ServiceProxy: Sendable {
             tableName: self.configuration.tableName,
             podRanges: self.configuration.podRanges,
             nodePodRanges: self.configuration.nodePodRanges,
-            unfilteredFamilies: Set(self.families.filter { !KernelSettings.filterBridges(for: $0) })
+            unfilteredFamilies: Set(self.families.filter { !KernelSettings.filterBridges(for: $0) }),
+            nodePortRanges: self.configuration.nodePortRanges
         )
     }
 }

@@ -53,6 +53,10 @@ struct ServiceRoute: Hashable, Sendable {
         if let address = self.frontend.address, self.kind == .external, port.guardedAddresses.contains(address) {
             add(.guardedServices, .goto("from-\(port.place)"))
         }
+        guard !port.isHeld else {
+            add(isNodePort ? .nodePorts : .services, .goto(ServiceRules.holdChain))
+            return (elements, nil)
+        }
         let endpoints = self.kind == .clusterIP ? port.internalEndpoints : port.clusterEndpoints
         let local = self.kind != .clusterIP && port.isExternalTrafficLocal ? port.externalEndpoints : nil
         if (local ?? endpoints).isEmpty {

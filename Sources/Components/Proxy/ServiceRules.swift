@@ -21,6 +21,8 @@ struct ServiceRules: Hashable, Sendable {
     /// A pod would then reply to its neighbour directly, from an address that the neighbour never connected to. So
     /// connections between neighbours through a Service are masqueraded.
     var unfilteredFamilies: Set<IPFamily> = []
+    /// See `ProxyConfiguration.nodePortRanges`.
+    var nodePortRanges: [CIDR] = []
 
     var families: [IPFamily] { self.podRanges.map(\.family) }
 
@@ -129,9 +131,12 @@ struct ServiceRules: Hashable, Sendable {
 
     /// Returns the node port lookups. ::1 is excluded: IPv6 has no `route_localnet`, so the connection would hang.
     private func nodeLookup(in map: ServiceCollection) -> [String] {
-        self.families.map {
-            ($0 == .ipv4 ? "meta nfproto ipv4" : "ip6 daddr != ::1")
-                + " fib daddr type local meta l4proto . th dport vmap @\(map.name(in: $0))"
+        self.families.flatMap { family in
+            let lookup =
+                (family == .ipv4 ? "meta nfproto ipv4" : "ip6 daddr != ::1")
+                + " fib daddr type local meta l4proto . th dport vmap @\(map.name(in: family))"
+            let ranges = self.nodePortRanges.filter { $0.family == family }
+            return ranges.isEmpty ? [lookup] : ranges.map { "\(family.nftHeader) daddr \($0.masked) \(lookup)" }
         }
     }
 

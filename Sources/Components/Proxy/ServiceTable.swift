@@ -6,6 +6,8 @@ internal import KubernetesClient
 struct ServiceTable {
     /// The label of a Service that another proxy serves.
     private static let proxyNameLabel = "service.kubernetes.io/service-proxy-name"
+    /// The sleep controller's annotation of a Service that wakes on request.
+    private static let wakeAnnotation = "martlet.io/wake-on-request"
     /// The default session affinity timeout.
     private static let affinitySeconds: Int32 = 10_800
     /// The limit on the table entries of one Service.
@@ -43,6 +45,7 @@ struct ServiceTable {
         slices: [DiscoveryV1.EndpointSlice]
     ) -> [ServicePort] {
         let (spec, family) = (service.spec, address.family)
+        let idleTime = service.metadata.annotations[Self.wakeAnnotation].flatMap(DurationText.decode)
         return spec.ports.compactMap { port in
             let name = port.protocol.isEmpty ? "tcp" : port.protocol.rawValue.lowercased()
             guard let transport = ServicePort.TransportProtocol(rawValue: name),
@@ -61,11 +64,15 @@ struct ServiceTable {
             result.externalAddresses = Self.addresses(spec.externalIPs + balancerAddresses, of: family)
             result.sourceRanges = spec.loadBalancerSourceRanges.compactMap { CIDR($0.filter { !$0.isWhitespace }) }
                 .filter { $0.family == family && !$0.address.isMapped }
-            if !result.sourceRanges.isEmpty { result.guardedAddresses = Self.addresses(balancerAddresses, of: family) }
+            // Ranges of one family close the other, which kube-proxy would leave open to everybody.
+            if !spec.loadBalancerSourceRanges.isEmpty {
+                result.guardedAddresses = Self.addresses(balancerAddresses, of: family)
+            }
             if spec.sessionAffinity == .clientIP {
                 let seconds = spec.sessionAffinityConfig?.clientIP?.timeoutSeconds ?? Self.affinitySeconds
                 result.affinitySeconds = max(seconds, 1)
             }
+            result.idleTime = idleTime.map { .nanoseconds($0) }
             result.isInternalTrafficLocal = spec.internalTrafficPolicy == .local
             result.isExternalTrafficLocal = spec.externalTrafficPolicy == .local
             if result.isExternalTrafficLocal, spec.type == .loadBalancer, spec.healthCheckNodePort > 0 {
@@ -107,6 +114,8 @@ struct ServiceTable {
             ?? Self.hintedAway(from: self.zone, hints.map { $0.hints?.forZones.map(\.name) ?? [] })
         for (ready, isAway) in zip(hints, away ?? []) { found[ready.index].isHintedAway = isAway }
         found.sort()
+        // The ingress controller repeats endpoints to express the weights of a UDPRoute.
+        if slices.allSatisfy({ $0.manager == "gateway.martlet.io" }) { return found }
         return found.indices.compactMap { index in
             let isRepeated =
                 index > 0 && found[index - 1].address == found[index].address

@@ -45,6 +45,9 @@ struct NodeAddressGrants {
             }
             if grant.problems.isEmpty { self.addNodes(to: &grant, world) }
             if !grant.addresses.isEmpty { for port in ports { users[port] = service.title } }
+            if case let request = AddressRequest(service), request.annotation != nil {
+                grant.problems.append("\(request.field): has no effect without a pool; set loadBalancers.pool")
+            }
             grants.append(grant)
         }
         return grants

@@ -5,6 +5,36 @@ internal import Wire
 
 /// Allocates a pool: one address of each family to a Service, which keeps it for as long as it fits.
 struct PoolAddressGrants {
+    /// The users of each address.
+    private struct Ledger {
+        /// The limit on the Services at one address, each of which is compared with all others.
+        private static let sharersMax = 100
+
+        /// The nodes, and the Services that have the address from somewhere else.
+        var outsiders: [IPAddress: String] = [:]
+        private(set) var holders: [IPAddress: [AddressRequest]] = [:]
+        private(set) var bySharingKey: [String: [IPAddress]] = [:]
+
+        /// Returns the reason why a Service cannot have an address; nil if it can.
+        func conflict(of request: AddressRequest, at address: IPAddress) -> String? {
+            if let user = self.outsiders[address], user != request.title { return "is in use by \(user)" }
+            guard let holders = self.holders[address], !self.holds(request, address) else { return nil }
+            guard holders.count < Self.sharersMax else { return "is shared by \(Self.sharersMax) Services already" }
+            return holders.lazy.compactMap { request.conflict(with: $0, at: address) }.first
+        }
+
+        mutating func give(_ address: IPAddress, to request: AddressRequest) {
+            if self.holders[address] == nil, let key = request.sharingKey {
+                self.bySharingKey[key, default: []].append(address)
+            }
+            if !self.holds(request, address) { self.holders[address, default: []].append(request) }
+        }
+
+        private func holds(_ request: AddressRequest, _ address: IPAddress) -> Bool {
+            self.holders[address]?.contains { $0.title == request.title } ?? false
+        }
+    }
+
     let pool: AddressPool
     let nodes: [BalancerNode]
     /// All Services that can be reached from outside.
@@ -12,44 +42,51 @@ struct PoolAddressGrants {
 
     /// - Parameter services: the oldest first.
     func grants(for services: [CoreV1.Service]) -> [AddressGrant] {
+        let requests = services.map(AddressRequest.init)
         // An address is free only once the status that names it has been rewritten.
-        var users: [IPAddress: String] = [:]
-        for service in self.exposed {
-            for address in service.spec.externalIPs.compactMap({ IPAddress($0) }) { users[address] = service.title }
+        var ledger = Ledger()
+        for request in requests {
+            for address in request.service.ingressAddresses where ledger.conflict(of: request, at: address) == nil {
+                ledger.give(address, to: request)
+            }
         }
-        for service in self.exposed + services.reversed() {
-            for address in service.ingressAddresses { users[address] = service.title }
+        for service in self.exposed {
+            let addresses = service.spec.externalIPs.compactMap { IPAddress($0) } + service.ingressAddresses
+            for address in addresses where ledger.holders[address] == nil { ledger.outsiders[address] = service.title }
         }
         for node in self.nodes {
-            for address in node.addresses { users[address] = "node \(node.name)" }
+            for address in node.addresses { ledger.outsiders[address] = "node \(node.name)" }
         }
-        let requested = Set(services.compactMap { IPAddress($0.spec.loadBalancerIP) })
-        return services.map { self.grant(for: $0, users: &users, requested: requested) }
+        let named = Set(requests.flatMap(\.addresses))
+        return requests.map { self.grant($0, ledger: &ledger, named: named) }
     }
 
-    private func grant(
-        for service: CoreV1.Service,
-        users: inout [IPAddress: String],
-        requested: Set<IPAddress>
-    ) -> AddressGrant {
+    private func grant(_ request: AddressRequest, ledger: inout Ledger, named: Set<IPAddress>) -> AddressGrant {
+        let (service, families) = (request.service, request.service.spec.ipFamilies)
         var grant = AddressGrant(service: service, source: .pool)
-        let (text, families) = (service.spec.loadBalancerIP, service.spec.ipFamilies)
-        let wish = IPAddress(text)
-        if !text.isEmpty, let problem = self.problem(withWish: wish, of: service, users: users) {
-            grant.problems = ["spec.loadBalancerIP: \(text) \(problem)"]
+        let refusals = request.addresses.compactMap { address in
+            self.refusal(of: address, to: request, ledger: ledger).map { "\(address) \($0)" }
+        }
+        if let problem = request.mistake ?? refusals.first {
+            grant.problems = ["\(request.field): \(problem)"]
             return grant
         }
+        let shared = request.sharingKey.flatMap { ledger.bySharingKey[$0] } ?? []
         for family in families {
             let all = self.pool.addresses(isIPv4: family == .ipv4)
-            let kept = service.ingressAddresses.filter { self.pool.contains($0) && users[$0] == service.title }
+            let preferred = [request.addresses, service.ingressAddresses, shared].joined().first {
+                $0.family.inService == family && self.refusal(of: $0, to: request, ledger: ledger) == nil
+            }
             let address =
-                ([wish].compactMap(\.self) + kept).first { $0.family.inService == family }
-                ?? all.first { users[$0] == nil && !requested.contains($0) }
+                preferred
+                ?? all.first { ledger.holders[$0] == nil && ledger.outsiders[$0] == nil && !named.contains($0) }
             if let address {
-                users[address] = service.title
+                ledger.give(address, to: request)
                 grant.addresses.append(address)
             } else if all.contains(where: { _ in true }) {
-                grant.problems.append("the pool has no free \(family) address")
+                grant.problems.append(
+                    "status.loadBalancer: the pool has no free \(family) address; enlarge loadBalancers.pool"
+                )
             } else if families.count == 1 || service.spec.ipFamilyPolicy == .requireDualStack {
                 grant.problems.append("spec.ipFamilies: the pool has no \(family) range")
             }
@@ -57,13 +94,8 @@ struct PoolAddressGrants {
         return grant
     }
 
-    private func problem(withWish wish: IPAddress?, of service: CoreV1.Service, users: [IPAddress: String]) -> String? {
-        guard let wish else { return "is not an IP address" }
-        guard service.spec.ipFamilies.contains(wish.family.inService) else {
-            return "is not of the Service's IP families"
-        }
-        guard self.pool.contains(wish) else { return "is not in the pool \(self.pool)" }
-        return users[wish].flatMap { $0 == service.title ? nil : "is in use by \($0)" }
+    private func refusal(of address: IPAddress, to request: AddressRequest, ledger: Ledger) -> String? {
+        self.pool.contains(address) ? ledger.conflict(of: request, at: address) : "is not in the pool \(self.pool)"
     }
 }
 

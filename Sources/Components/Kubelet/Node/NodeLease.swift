@@ -91,7 +91,11 @@ final class NodeLease: Sendable {
     }
 
     private func write(_ known: CoordinationV1.Lease?) async throws -> CoordinationV1.Lease {
-        if let known { return try await self.client.update(try await self.filled(known)) }
+        do {
+            if let known { return try await self.client.update(try await self.filled(known)) }
+        } catch let error as StatusError where error.isConflict {
+            // The node's proxy annotates the Lease.
+        }
         do {
             let found: CoordinationV1.Lease = try await self.client.get(namespace: Self.namespace, name: self.nodeName)
             return try await self.client.update(try await self.filled(found))

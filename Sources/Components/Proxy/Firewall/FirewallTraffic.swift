@@ -105,6 +105,10 @@ package struct FirewallTraffic: Hashable, Sendable {
                 "\(nodes) tcp dport @for-nodes",
             ]
             if let port = self.backend?.tunnelPort { conditions.append("\(nodes) udp dport \(port)") }
+            guard self.backend != nil else { continue }
+            // Other nodes probe the pods' gateway.
+            let ping = "\(header) daddr \(range.masked) \(range.family == .ipv4 ? "icmp" : "icmpv6") type echo-request"
+            conditions += ["\(nodes) \(ping)", "\(header) saddr \(range.masked) \(ping)"]
         }
         return Self.own(conditions + self.proxied)
     }

@@ -33,6 +33,16 @@ struct IsolationWriter {
         self.table.chains[self.name] = .init(rules: [hairpin] + tiers.map { "jump \($0)" } + own)
     }
 
+    /// Gives each address of a peer the ports that an `ipBlock` grants to any of them. Call it after `write`.
+    mutating func equate(_ addresses: [PolicyAddress], of pod: PolicyPod.Identity) {
+        let blocks = self.isolation.blocks.filter { addresses.contains(where: $0.addresses.contains) }
+        guard !blocks.isEmpty else { return }
+        let selectors = self.isolation.selectors(in: pod.namespace).filter { $0.pods.matches(pod.labels) }
+        let verdict = "jump " + self.classChain(of: selectors.map(\.peer) + blocks.map(\.peer), declared: pod.ports)
+        let map = "\(self.name)-peers"
+        for address in self.words.texts(addresses) { self.table.collections[map]?.elements[address] = verdict }
+    }
+
     /// For each pod of the node: `accept` if it is not isolated, else the chain of its address blocks, if it has any.
     private mutating func podVerdicts() -> [String: String] {
         var verdicts: [String: String] = [:]

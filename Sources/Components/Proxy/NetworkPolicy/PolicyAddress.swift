@@ -9,6 +9,9 @@ extension IPAddress {
 }
 
 extension CIDR {
+    /// The addresses of a pod CIDR that belong to its node: the tunnel's and the gateway's.
+    var nodeSources: [PolicyAddress] { [0, 1].compactMap { self.address(at: $0)?.policyAddress } }
+
     /// The range's addresses. An IPv6 block contains no IPv4 addresses, even if it is `::/0`.
     var policyAddresses: RangeSet<PolicyAddress> {
         let first = self.masked.address.policyAddress

@@ -30,6 +30,8 @@ package struct PolicyCompiler: Sendable {
     private let bridge: String
     /// Nil on a node that serves no DNS.
     package var dns: DNSEndpoint?
+    /// Nil in a cluster without the built-in ingress.
+    package var ingress: IngressPeer?
     /// True if the cluster has AdminNetworkPolicies (`--admin-network-policy`).
     package var hasAdminPolicies = false
 
@@ -51,13 +53,18 @@ package struct PolicyCompiler: Sendable {
     ) -> NftTable {
         let ranges = RangeSet(self.nodePodRanges.flatMap(\.policyAddresses.ranges))
         var (all, local): ([PolicyPod.Identity: [PolicyAddress]], [PolicyPod.Identity: [PolicyAddress]]) = ([:], [:])
-        for (address, identity) in inputs.owners(on: self.nodeName, ranges: ranges, attached: attached) {
+        let owners = inputs.owners(on: self.nodeName, ranges: ranges, attached: attached)
+        for (address, identity) in owners {
             all[identity, default: []].append(address)
             if ranges.contains(address) { local[identity, default: []].append(address) }
         }
         var table = NftTable(name: self.tableName, family: .inet)
         table.chains = self.hookChains
+        table.chains["from-node"] = self.ingress?.outputChain(nodePodRanges: self.nodePodRanges)
+        let proxies = self.proxyAddresses(in: inputs, owners: owners)
         for direction in ParsedPolicy.Direction.allCases {
+            let hasProxies = direction == .ingress && self.ingress != nil
+            let peers = hasProxies ? all.merging([IngressPeer.pod: proxies.all], uniquingKeysWith: +) : all
             let isolation = PodIsolation(direction, of: local, inputs: inputs)
             for namespace in isolation.excessive { didRefuse(namespace) }
             // The baseline applies only to pods that no NetworkPolicy isolates, so it can be evaluated before those
@@ -72,13 +79,15 @@ package struct PolicyCompiler: Sendable {
                 var chains: [String] = []
                 for (tier, rules) in tiers where !rules.groups.isEmpty {
                     var writer = AdminWriter(rules, tier: tier, words: words, table: table)
-                    writer.write(peers: all)
+                    writer.write(peers: peers)
                     table = writer.table
                     chains.append(writer.name)
                 }
                 var writer = IsolationWriter(isolation, words: words, table: table)
-                writer.write(peers: all, after: chains)
+                writer.write(peers: peers, after: chains)
+                if hasProxies { writer.equate(proxies.own, of: IngressPeer.pod) }
                 table = writer.table
+                if hasProxies { IngressPeer.exemptOthers(from: proxies.all, words: words, in: &table) }
                 guard direction == .egress else { continue }
                 let hairpins = words.texts(local.values.joined()).map { "\($0) . \($0)" }
                 let pairs = "\(words.addressType) . \(words.addressType)"
@@ -89,6 +98,18 @@ package struct PolicyCompiler: Sendable {
             }
         }
         return table
+    }
+
+    /// Returns the addresses from which all ingress proxies connect, and this node's. A Node can list any address, so
+    /// those of pods are left out.
+    private func proxyAddresses(
+        in inputs: PolicyInputs,
+        owners: [PolicyAddress: PolicyPod.Identity]
+    ) -> (all: [PolicyAddress], own: [PolicyAddress]) {
+        var sources = inputs.nodeSources
+        sources[self.nodeName, default: []] += self.nodePodRanges.flatMap(\.nodeSources)
+        sources = sources.mapValues { $0.filter { owners[$0] == nil } }
+        return (Array(sources.values.joined()), sources[self.nodeName] ?? [])
     }
 
     /// The verdict on each pod's queries to the DNS server, by protocol. An isolated pod without one is left to the
@@ -134,8 +155,8 @@ package struct PolicyCompiler: Sendable {
     }
 
     /// The base chains. Each direction has its own hook, because `accept` ends only one and a connection must pass
-    /// both. They run after DNAT and before masquerading, and so see the pods' own addresses. Nothing hooks into
-    /// `output`, so the node can always reach its pods.
+    /// both. They run after DNAT and before masquerading, and so see the pods' own addresses. None hooks into
+    /// `output`, so the node can reach its pods; `IngressPeer` has the one exception.
     private var hookChains: [String: NftTable.Chain] {
         let families = self.nodePodRanges.map(\.family)
         // Neighbour discovery is to IPv6 what ARP is to IPv4, which these hooks never see. Routers do not pass it on.

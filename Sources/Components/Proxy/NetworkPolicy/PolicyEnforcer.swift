@@ -171,7 +171,13 @@ package final class PolicyEnforcer: Sendable {
         try informers.informer(CoreV1.Namespace.self).onChange { old, new in
             self.change { $0.update(from: old, to: new) }
         }
-        if self.compiler.hasAdminPolicies {
+        if self.compiler.hasAdminPolicies || self.compiler.ingress != nil {
+            informers.transform(InformerScope(CoreV1.Node.resource)) { message in
+                var node = CoreV1.Node(underlying: message)
+                let addresses = node.status.addresses
+                (node.metadata.managedFields, node.status) = ([], CoreV1.NodeStatus { $0.addresses = addresses })
+                return node.underlying
+            }
             try informers.informer(CoreV1.Node.self).onChange { old, new in
                 self.change { $0.update(from: old, to: new) }
             }
@@ -182,13 +188,14 @@ package final class PolicyEnforcer: Sendable {
     }
 
     private func keepTable(_ nft: NftClient) async throws {
-        var kernel = KernelTable(nft)
+        var (kernel, compiler) = (KernelTable(nft), self.compiler)
         var kept: (inputs: Int, sandboxes: Int)?
         var isBridgeFiltered = true
         var reported: Set<String> = []
         while self.hasPolicies {
             try await self.retrying {
                 isBridgeFiltered = await self.filterBridge(wasFiltered: isBridgeFiltered)
+                if compiler.ingress?.findAccount() == true { kept = nil }
                 let finding = try kernel.look()
                 if finding == .changed { self.logger.warning("nftables rules were modified externally: resyncing") }
                 let sandboxes = self.attachments.snapshot
@@ -196,7 +203,7 @@ package final class PolicyEnforcer: Sendable {
                 let versions = (state.version, sandboxes.version)
                 guard finding != .whole || kept.map({ $0 != versions }) ?? true else { return }
                 var refused: Set<String> = []
-                let table = self.compiler.table(for: state.inputs, attached: sandboxes.all) { refused.insert($0) }
+                let table = compiler.table(for: state.inputs, attached: sandboxes.all) { refused.insert($0) }
                 for namespace in refused.subtracting(reported) { self.reportExcess(in: namespace) }
                 reported = refused
                 try await kernel.put(table)

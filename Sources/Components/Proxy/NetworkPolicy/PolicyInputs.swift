@@ -14,10 +14,12 @@ package struct PolicyInputs: Sendable {
     private var pods: [ObjectKey: PolicyPod] = [:]
     private var nodes: [String: Node] = [:]
 
-    /// The part of a node that the `nodes` peer of an admin policy depends on.
+    /// The part of a node that the `nodes` peer of an admin policy and `IngressPeer` depend on.
     private struct Node: Equatable {
         let labels: [String: String]
         let addresses: [PolicyAddress]
+        /// The addresses from which it connects to pods.
+        let sources: [PolicyAddress]
     }
 
     /// An empty cluster.
@@ -44,7 +46,9 @@ package struct PolicyInputs: Sendable {
         guard let name = (new ?? old)?.metadata.name else { return false }
         let parsed = new.map { node in
             let addresses = node.status.addresses.compactMap { IPAddress($0.address)?.policyAddress }
-            return Node(labels: node.metadata.labels, addresses: addresses.filter { $0 != .max })
+            let ranges = node.spec.podCIDRs.compactMap(CIDR.init(network:))
+            let sources = node.internalIPs.map(\.policyAddress) + ranges.flatMap(\.nodeSources)
+            return Node(labels: node.metadata.labels, addresses: addresses.filter { $0 != .max }, sources: sources)
         }
         defer { self.nodes[name] = parsed }
         return self.nodes[name] != parsed
@@ -88,6 +92,9 @@ package struct PolicyInputs: Sendable {
     func addresses(ofNodes selector: LabelSelector) -> RangeSet<PolicyAddress> {
         RangeSet(self.nodes.values.filter { selector.matches($0.labels) }.flatMap(\.addresses).map { $0..<$0 + 1 })
     }
+
+    /// The addresses from which the nodes connect to pods, by node.
+    var nodeSources: [String: [PolicyAddress]] { self.nodes.mapValues(\.sources) }
 
     /// Returns the owner of each pod address. Pod status lags behind, so the runtime's sandboxes take precedence for
     /// the node's own pods. An address that two pods claim with equal standing has no owner.

@@ -13,6 +13,7 @@ struct PolicyWords {
     var verdictsType: String { "\(self.addressType) : verdict" }
     var source: String { "ip\(self.suffix) saddr" }
     var destination: String { "ip\(self.suffix) daddr" }
+    var hopLimit: String { self.family == .ipv4 ? "ip ttl" : "ip6 hoplimit" }
     /// The packet's field with the address of the node's pod.
     var pod: String { self.direction == .ingress ? self.destination : self.source }
     /// The packet's field with the address of the other end.

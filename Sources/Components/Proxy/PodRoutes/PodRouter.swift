@@ -94,6 +94,8 @@ package struct PodRouter: Sendable {
     /// The UDP port that firewall guides for Kubernetes name; Linux had it before IANA assigned 4789.
     private static let vxlanPort = 8472
 
+    /// The prober that checks the routes' other ends; nil for none. It shares the router's watch of the Nodes.
+    package var prober: NodeProber?
     private let configuration: Configuration
     private let client: KubernetesClient
     private let clock: any WallClock
@@ -115,9 +117,13 @@ package struct PodRouter: Sendable {
         nodes.onChange { old, new in
             let hasMoved = old?.spec.podCIDRs != new?.spec.podCIDRs || old?.internalIPs != new?.internalIPs
             if hasMoved || old?.wireGuardKey != new?.wireGuardKey { wakeup.signal() }
+            self.prober?.noteChange()
         }
         try await withThrowingTaskGroup(of: Void.self) { group in
             group.addPart("informers") { try await informers.run() }
+            if let prober = self.prober {
+                group.addPart("node probes") { try await prober.run(nodes: nodes, network: self.configuration) }
+            }
             group.addPart("pod routes") {
                 await informers.waitForSync()
                 while !Task.isCancelled {

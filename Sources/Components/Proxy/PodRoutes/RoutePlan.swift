@@ -19,6 +19,8 @@ struct RoutePlan: Hashable, Sendable {
     }
 
     static let wireGuardPort = 51820
+    /// With keepalives, a new device shakes hands at once. Its peers would use their stale sessions for another 15 s.
+    private static let keepalive = "PersistentKeepalive=25"
     /// Marks Martlet's routes (`ip route show proto 77`); no routing daemon has this number.
     static let routeProtocol: UInt8 = 77
 
@@ -109,7 +111,7 @@ struct RoutePlan: Hashable, Sendable {
         let peers = self.peers.sorted { $0.key < $1.key }.map { key, peer in
             let endpoint = "\(peer.address.description.asURLHost):\(Self.wireGuardPort)"
             let ranges = peer.podRanges.map(\.description).joined(separator: ",")
-            return "[Peer]\nPublicKey=\(key)\nEndpoint=\(endpoint)\nAllowedIPs=\(ranges)\n"
+            return "[Peer]\nPublicKey=\(key)\n\(Self.keepalive)\nEndpoint=\(endpoint)\nAllowedIPs=\(ranges)\n"
         }
         return "[Interface]\nPrivateKey=\(privateKey)\nListenPort=\(Self.wireGuardPort)\n" + peers.joined()
     }
@@ -143,7 +145,7 @@ extension CoreV1.Node {
 extension PodRouter.Configuration {
     /// Returns a node's acceptable pod CIDRs. A node may register with any CIDRs, so those outside the cluster's ranges
     /// or equal to this node's are ignored.
-    fileprivate func podRanges(of node: CoreV1.Node) -> [CIDR] {
+    func podRanges(of node: CoreV1.Node) -> [CIDR] {
         let claimed = ([node.spec.podCIDR] + node.spec.podCIDRs).compactMap(CIDR.init(network:))
         return zip(self.podRanges, self.nodePodRanges).compactMap { all, own in
             claimed.first { all.contains($0) && $0.prefixLength == own.prefixLength && $0 != own }

@@ -1,0 +1,81 @@
+internal import Core
+internal import KubernetesAPI
+internal import Wire
+
+/// A Service's request to the pool: the addresses that it names, and the terms on which it shares them. The annotations
+/// are those of MetalLB and kube-vip.
+struct AddressRequest {
+    private static let kubeVIPAnnotation = "kube-vip.io/loadbalancerIPs"
+    private static let addressAnnotations = [
+        "metallb.io/loadBalancerIPs", "metallb.universe.tf/loadBalancerIPs", Self.kubeVIPAnnotation,
+    ]
+    private static let sharingAnnotations = ["metallb.io/allow-shared-ip", "metallb.universe.tf/allow-shared-ip"]
+    private static let quotedBytesMax = 100
+
+    let service: CoreV1.Service
+    let title: String
+    /// The annotation that names the addresses; nil if there is none.
+    let annotation: String?
+    let sharingKey: String?
+    /// The named addresses, at most one of each IP family.
+    private(set) var addresses: [IPAddress] = []
+    /// The reason why the named addresses are invalid; nil if they are valid.
+    private(set) var mistake: String?
+    private let ports: Set<String>
+
+    init(_ service: CoreV1.Service) {
+        let (annotations, spec) = (service.metadata.annotations, service.spec)
+        (self.service, self.title) = (service, service.title)
+        self.annotation = Self.addressAnnotations.first { annotations[$0]?.nonEmpty != nil }
+        self.sharingKey = Self.sharingAnnotations.compactMap { annotations[$0]?.nonEmpty }.first
+        self.ports = Set(spec.ports.map(\.numberAndProtocol))
+        self.mistake = self.read(self.annotation.flatMap { annotations[$0] } ?? spec.loadBalancerIP)
+    }
+
+    /// The path of the field that names the addresses.
+    var field: String { self.annotation.map { "metadata.annotations[\($0)]" } ?? "spec.loadBalancerIP" }
+
+    /// Reads a list of addresses, and returns the first mistake in it.
+    private mutating func read(_ list: String) -> String? {
+        let spec = self.service.spec
+        for text in list.split(separator: ",").lazy.map({ String($0).trimmed }) {
+            guard let address = IPAddress(text) else {
+                return "\(String(decoding: text.utf8.prefix(Self.quotedBytesMax), as: UTF8.self)) is not an IP address"
+            }
+            guard spec.ipFamilies.contains(address.family.inService) else {
+                return "\(address) is not of the Service's IP families"
+            }
+            guard self.addresses.allSatisfy({ $0.family != address.family }) else {
+                return "\(address) is the second address of its IP family"
+            }
+            self.addresses.append(address)
+        }
+        guard let other = IPAddress(spec.loadBalancerIP), !self.addresses.contains(other) else { return nil }
+        return "spec.loadBalancerIP names \(other) instead; remove one of the two"
+    }
+
+    /// Returns the reason why this Service cannot share an address with another that has it; nil if it can.
+    func conflict(with holder: AddressRequest, at address: IPAddress) -> String? {
+        let inUse = "is in use by \(holder.title)"
+        guard self.agrees(with: holder, on: address) else {
+            return self.sharingKey == nil ? inUse : "\(inUse), which does not have the same allow-shared-ip annotation"
+        }
+        if let port = self.ports.intersection(holder.ports).min() { return "\(inUse), which has port \(port) too" }
+        // One node holds the address, and it must be able to serve both Services.
+        let (own, other) = (self.service.spec, holder.service.spec)
+        guard own.externalTrafficPolicy == .local, other.externalTrafficPolicy == .local else { return nil }
+        guard own.selector != other.selector || !self.isInNamespace(of: holder) else { return nil }
+        return "\(inUse): Services with externalTrafficPolicy Local share an address only if they select the same pods"
+    }
+
+    /// True if both Services consent to sharing. kube-vip has no sharing key: naming the same address is enough.
+    private func agrees(with other: AddressRequest, on address: IPAddress) -> Bool {
+        guard self.sharingKey == nil, other.sharingKey == nil else { return self.sharingKey == other.sharingKey }
+        guard self.addresses.contains(address), other.addresses.contains(address) else { return false }
+        return self.isInNamespace(of: other) || [self, other].allSatisfy { $0.annotation == Self.kubeVIPAnnotation }
+    }
+
+    private func isInNamespace(of other: AddressRequest) -> Bool {
+        self.service.metadata.namespace == other.service.metadata.namespace
+    }
+}

@@ -1,0 +1,68 @@
+package import Core
+internal import Linux
+
+/// The nodes' ingress proxies, which policies see as pods of `kube-system`.
+///
+/// A proxy connects from its node's addresses, as do the node's other processes and the outside clients that it
+/// masquerades. So the proxy's connections alone begin with a TTL of 255, which no packet that the sending node has
+/// forwarded can have (RFC 5082). Nodes are one hop apart, with or without a tunnel.
+package struct IngressPeer: Sendable {
+    /// The user and the group that the proxy runs as.
+    struct Account: Equatable, Sendable {
+        let user: UInt32
+        let group: UInt32
+    }
+
+    static let pod = PolicyPod.Identity(
+        namespace: "kube-system",
+        labels: ["k8s-app": "martlet-ingress", "app.kubernetes.io/name": "martlet-ingress"]
+    )
+
+    private let userName: String
+    private let podRanges: [CIDR]
+    /// Nil on a machine where the proxy is not installed.
+    var account: Account?
+
+    /// Describes the proxies that run as a user, in a cluster with one pod range for each IP family.
+    package init(userName: String, podRanges: [CIDR]) { (self.userName, self.podRanges) = (userName, podRanges) }
+
+    /// Looks the user up again, since the proxy can be installed at any time; returns true if the account has changed.
+    mutating func findAccount() -> Bool {
+        let entry = Files.line("/etc/passwd")?.split(separator: "\n").first { $0.hasPrefix("\(self.userName):") }
+        let numbers = entry?.split(separator: ":").compactMap { UInt32($0) } ?? []
+        guard numbers.count >= 2 else { return false }
+        let found = Account(user: numbers[0], group: numbers[1])
+        defer { self.account = found }
+        return found != self.account
+    }
+
+    /// Returns the chain for the node's own connections. It sets their TTL, and applies the policies of the node's pods
+    /// to the proxy's.
+    func outputChain(nodePodRanges: [CIDR]) -> NftTable.Chain {
+        var rules = [
+            "ct state established,related accept", "meta l4proto != tcp accept", "fib daddr type local accept",
+        ]
+        for (all, own) in zip(self.podRanges, nodePodRanges) {
+            let words = PolicyWords(direction: .ingress, family: all.family)
+            let toPods = "\(words.destination) \(all.masked)"
+            rules.append("\(toPods) \(words.hopLimit) 255 \(words.hopLimit) set 254")
+            guard let account = self.account else { continue }
+            let proxy = "meta skuid \(account.user) meta skgid \(account.group)"
+            rules.append("\(proxy) \(toPods) \(words.hopLimit) set 255")
+            rules.append("\(proxy) \(words.destination) \(own.masked) goto \(words.name)")
+        }
+        return NftTable.Chain(hook: "type filter hook output priority filter; policy accept;", rules: rules)
+    }
+
+    /// Makes a family's ingress chain judge all other packets from the nodes' addresses by `ipBlock`s alone.
+    static func exemptOthers(from addresses: [PolicyAddress], words: PolicyWords, in table: inout NftTable) {
+        let name = "\(words.name)-nodes"
+        table.collections[name] = .init(setOf: words.addressType, Set(words.texts(addresses)))
+        table.chains[name] = .init(rules: ["\(words.pod) vmap @\(words.name)-pods", "drop"])
+        // This node has decremented the TTL before its forward hook.
+        let rules = ["\(words.hopLimit) < 254", "meta l4proto != tcp"].map {
+            "\(words.source) @\(name) \($0) goto \(name)"
+        }
+        table.chains[words.name]?.rules.insert(contentsOf: rules, at: 0)
+    }
+}
