@@ -320,7 +320,8 @@ let package = Package(
             "CommandLineTool",
             [
                 "Core", "Documents", "CEL", "Wire", "KubernetesAPI", "APIRules", "Streams", "Linux", "Signals",
-                "Identity", "Transport", "Archives", "KubernetesClient", "Dashboard", nio, nioPosix, arguments, logging,
+                "Identity", "Transport", "Archives", "KubernetesClient", "Ingress", "Dashboard", nio, nioPosix,
+                arguments, logging,
             ]
         ),
         // Layer 7: programs

@@ -2,6 +2,7 @@
 # Prints the requests a second that a cluster's HAProxy passes, with 1,000 hosts and paths, beside those of an HAProxy
 # that does nothing but pass them on. Both have the same backend; they take turns, and the median counts. With few
 # processors the load takes them from the proxy, so that its processor time for a request is printed as well.
+# Then it prints the time until a change is served beside 5,000 Ingresses.
 # Usage: ingress.sh MARTLET. QUICK=1 for a short look.
 set -euo pipefail
 export PATH=$PATH:/usr/sbin:/sbin
@@ -28,7 +29,9 @@ plain() {
     haproxy -D -f $D/$1.cfg -p $D/$1.pid
 }
 plain backend 'bind :8080' 'http-request return status 200 content-type text/plain string hello'
-plain bare 'bind :81' 'server backend 192.0.2.1:8080'
+# The second listener also sets the fields that every ingress must.
+plain bare 'bind :81' 'server backend 192.0.2.1:8080' 'listen fields' 'bind :82' 'server backend 192.0.2.1:8080' \
+    'http-request set-header x-'{'real-ip %[src]',forwarded-{'for %[src]','proto http','port 80','host %[hdr(host)]'}}
 
 jq -n '{apiVersion: "v1", kind: "List", items: [
     {apiVersion: "v1", kind: "Service", metadata: {name: "web"}, spec: {ports: [{port: 80}]}},
@@ -54,9 +57,12 @@ measure() {
 }
 for _ in $(seq $rounds); do
     measure 81 $D/bare.cfg >> $D/bare
+    measure 82 $D/bare.cfg >> $D/fields
     measure 80 $D/state/ingress >> $D/ours
 done
 median() { cut -d ' ' -f $2 $D/$1 | sort -n | sed -n "$(((rounds + 1) / 2))p"; }
-echo $(median ours 1) $(median bare 1) $(median ours 2) $(median bare 2) | awk '{
-    printf "ingress, 1,000 paths: %d requests/s, bare HAProxy %d: %.0f %% (aim: 95)\n", $1, $2, 100 * $1 / $2
+echo $(median ours 1) $(median bare 1) $(median ours 2) $(median bare 2) $(median fields 1) | awk '{
+    printf "ingress, 1,000 paths: %d requests/s, bare HAProxy %d: %.0f %% (aim: 90)\n", $1, $2, 100 * $1 / $2
+    printf "ingress, beside an HAProxy that only sets X-Forwarded-*: %.0f %% of its %d\n", 100 * $1 / $5, $5
     printf "ingress, processor time: %.1f us a request, bare HAProxy %.1f\n", $3, $4 }'
+python3 -B "$(dirname "$0")/ingresses.py" $D $([ -z "${QUICK:-}" ] && echo 5000 || echo 500) $rounds

@@ -25,7 +25,8 @@ struct IngressClusterTests {
                 "idle": "0\ningressclass.networking.k8s.io/martlet",
                 "served": "hello\nOK\nhello\n1.1\nhello\n2\nhello\n1", "status": address,
                 "problem": "spec.tls[0].secretName: the Secret default/gone does not exist",
-                "gateway": "OK\nAccepted ResolvedRefs", "under load": "hello\nhello\nOK\necho\necho",
+                "own address": "404", "gateway": "OK\nAccepted ResolvedRefs",
+                "under load": "hello\nhello\nOK\necho\necho",
                 "repaired": "hello", "unused": "0", "reset": "hello\nNothing of the cluster is left.\n0",
             ]
         )
@@ -50,6 +51,16 @@ struct IngressClusterTests {
     ) func theSameHoldsWithIPv6Alone() throws {
         let flags = "--node-ip 2001:db8::1 --pod-cidr fd00:1::/56 --service-cidr fd00:2::/112"
         try self.serve(at: "2001:db8::1", flags: flags)
+    }
+
+    @Test(.isolatedMachine, .needs("/usr/sbin/haproxy")) func requestsAreLoggedAndScaleAWorkload() throws {
+        KubectlScript.compare(
+            try IsolatedMachine.run(ShellScript.text("IngressCluster/requests-are-logged-and-scale-a-workload")),
+            [
+                "log": "203.0.113.9 /?near 200\n203.0.113.9 /?far 200", "followed": "/?far\n/?later",
+                "scaled": "New size: 3", "replaced": "IngressProxyReplaced", "reset": "Nothing of the cluster is left.",
+            ]
+        )
     }
 
     @Test(.isolatedMachine, .needs("/usr/sbin/haproxy"))

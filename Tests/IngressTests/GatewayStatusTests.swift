@@ -10,7 +10,7 @@ struct GatewayStatusTests {
     private static let http = "{name: http, port: 80, protocol: HTTP}"
 
     /// The conditions whose reason is not the usual one.
-    private static func remarks(_ holder: JSONValue?) -> String {
+    static func remarks(_ holder: JSONValue?) -> String {
         guard let conditions = holder?["conditions"]?.array else { return "no status" }
         return conditions.filter { $0["type"] != $0["reason"] && $0["reason"] != "NoConflicts" }.map { condition in
             ["type", "status", "reason"].compactMap { condition[$0]?.string }.joined(separator: " ")
@@ -22,7 +22,9 @@ struct GatewayStatusTests {
         ("port: 80, protocol: HTTP, hostname: own.test", ""),
         ("port: 443, protocol: HTTPS, tls: {certificateRefs: [{name: granted, namespace: other}]}", ""),
         ("port: 443, protocol: TLS, tls: {mode: Passthrough}", ""),
-        ("port: 81, protocol: UDP", "Accepted False UnsupportedProtocol"),
+        ("port: 81, protocol: SCTP", "Accepted False UnsupportedProtocol"),
+        ("port: 81, protocol: TCP", ""),
+        ("port: 63000, protocol: HTTP", "Accepted False PortUnavailable"),
         ("port: 6443, protocol: HTTP", "Accepted False PortUnavailable"),
         ("port: 81, protocol: TLS, tls: {mode: Terminate}", "Accepted False UnsupportedValue"),
         ("port: 443, protocol: HTTPS, tls: {frontendValidation: {}}", "Accepted False UnsupportedValue"),
@@ -54,13 +56,15 @@ struct GatewayStatusTests {
             """
         )
         try scene.gateway("older", Self.http)
-        let before = scene.translate().table
+        let before = try scene.settle().table
         try scene.gateway("younger", "{name: own, \(listener)}")
+        // A Gateway that has been accepted at the nodes' addresses stays there.
+        try scene.store(["younger": ["conditions": [["type": "Accepted", "status": "True"]]]])
         let outcome = scene.translate()
         let expected = remarks.isEmpty ? "" : "\(remarks), Programmed False Invalid"
         #expect(Self.remarks(outcome.statuses["younger"]?["listeners"]?.array?.first) == expected)
         #expect(Self.remarks(outcome.statuses["younger"]).hasSuffix("Programmed False Invalid") == !remarks.isEmpty)
-        #expect(Self.remarks(outcome.statuses["older"]) == "")
+        #expect(outcome.statuses["older"] == nil)
         #expect(remarks.isEmpty || outcome.table == before)
     }
 
@@ -73,7 +77,7 @@ struct GatewayStatusTests {
         ("sectionName: unselected", "", "Accepted False NotAllowedByListeners"),
         ("sectionName: all", "hostnames: [web.test, '*.net']", "Accepted False NoMatchingListenerHostname"),
         (
-            "port: 80", "rules: [{matches: [{path: {type: RegularExpression, value: '/.*'}}]}]",
+            "port: 80", "rules: [{matches: [{path: {type: RegularExpression, value: '/(a'}}]}]",
             "Accepted False UnsupportedValue"
         ),
         (
@@ -140,20 +144,13 @@ struct GatewayStatusTests {
         var scene = try Scene()
         try scene.gateway("web", Self.http)
         try scene.add(.httpRoute, "route", "parentRefs: [{name: web}]")
-        func store(_ statuses: [String: JSONValue]) throws {
-            scene.documents = try scene.documents.map { document in
-                var object = try #require(document.json.object)
-                object["status"] = statuses[document.key.name]?.sorted ?? object["status"]
-                return try GatewayDocument(document.kind, json: .object(object))
-            }
-        }
         let foreign: JSONValue = ["controllerName": "example.com/other", "parentRef": ["name": "theirs"]]
-        try store(["route": ["parents": [foreign]]])
+        try scene.store(["route": ["parents": [foreign]]])
         let first = scene.translate().statuses
         #expect(first["web"]?["addresses"]?.array?.map { $0["value"] } == ["192.0.2.1", "2001:db8::1"])
-        #expect(first["web"]?["conditions"]?.array?.map { $0["observedGeneration"] } == [3, 3])
+        #expect(first["web"]?["conditions"]?.array?.map { $0["observedGeneration"] } == [3, 3, 3])
         #expect(first["route"]?["parents"]?.array?.count == 2)
-        try store(first)
+        try scene.store(first)
         #expect(scene.translate(now: Scene.start + .seconds(60)).statuses.isEmpty)
         scene.documents.removeAll { $0.kind == .gateway }
         #expect(scene.translate().statuses == ["route": ["parents": [foreign]]])

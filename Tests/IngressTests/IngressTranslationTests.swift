@@ -64,7 +64,7 @@ struct IngressTranslationTests {
         let rule = Scene.rule(
             "web.test",
             Scene.path("/", to: "b"),
-            Scene.path("/v[0-9]+/.*", "ImplementationSpecific", to: "b"),
+            Scene.path("/v[0-9/.*", "ImplementationSpecific", to: "b"),
             Scene.path("/gone", to: "gone"),
             Scene.path("/fine", to: "b")
         )

@@ -9,7 +9,7 @@ import Testing
 /// The real HAProxy under our driver, a second one as the pods behind it, and curl before it.
 ///
 /// A pod answers with its name, the request's path and its `x-seen` fields, and with the fields `x-host`, `x-from`,
-/// `x-real` and `x-version`. `GET /count` gives the sum of the sizes of the bodies that it has got.
+/// `x-real`, `x-url` and `x-version`. `GET /count` gives the sum of the sizes of the bodies that it has got.
 struct LiveProxy {
     static let isPossible = getuid() == 0 && HAProxyProcess.program != nil && Files.exists("/usr/bin/curl")
     static let (http, https) = (18_080, 18_443)
@@ -53,7 +53,8 @@ struct LiveProxy {
     }
 
     private static var podsText: String {
-        let head = "global\n default-path config\n nbthread 1\n maxconn 100\n"
+        let head =
+            "global\n default-path config\n nbthread 1\n maxconn 100\n tune.bufsize 99000\n tune.http.maxhdr 300\n"
         return head + "defaults\n mode http\n timeout tarpit 10m\n" + Self.pods.map(Self.frontend).joined()
     }
 
@@ -66,11 +67,12 @@ struct LiveProxy {
               bind ::1:\(port)\(options)
               \(["silent": "http-request tarpit", "failing": "http-request return status 503"][name] ?? "")
               option http-buffer-request
+              option accept-invalid-http-request
               http-request set-var(txn.size) req.body_len
               http-request set-var(proc.\(name)) var(proc.\(name),0),add(txn.size)
               \(answer) %[var(proc.\(name))] if { path /count }
               \(answer) "\(name) %[pathq] %[req.fhdr(x-seen,1)] %[req.fhdr(x-seen,2)]" \
-                hdr x-host %[req.fhdr(host)] hdr x-version %[req.ver] hdr x-real %[req.fhdr(x-real-ip)] \
+                hdr x-url %[url] hdr x-host %[req.fhdr(host)] hdr x-version %[req.ver] hdr x-real %[req.fhdr(x-real-ip)] \
                 hdr x-from "%[req.fhdr(x-forwarded-for)] %[req.fhdr(x-forwarded-proto)] %[dst]"
 
             """

@@ -53,7 +53,7 @@ struct RoutingTests {
                 "strip": ["rewrite-target": "/$2"], "secure": ["force-ssl-redirect": "true"],
                 "inside": ["whitelist-source-range": "10.0.0.0/8, 127.0.0.1"],
                 "outside": ["allowlist-source-range": "10.0.0.0/8"],
-                "typo": ["whitelist-source-range": "all"], "guarded": ["auth-url": "http://auth"],
+                "typo": ["whitelist-source-range": "all"], "guarded": ["auth-type": "digest"],
                 "grpc": ["backend-protocol": "GRPC"], "tls": ["backend-protocol": "HTTPS"], "main": [:],
             ]
             for (name, nginx) in annotations {
@@ -433,7 +433,9 @@ struct RoutingTests {
 
     /// Nodes do not rely on the controller's checks.
     @Test func noStringOfATableBecomesConfiguration() async throws {
-        let texts = ["x\nlisten evil\n bind :18999 #", #"" ' \ ${HOME} } ) , %[src] if TRUE"#, "", "\0\r\u{85}é"]
+        let texts = [
+            "x\nlisten evil\n bind :18999 #", "if", "-m", #"" ' \ ${HOME} } ) , %[src] if TRUE"#, "", "\0\r\u{85}é",
+        ]
         var table = RoutingTable()
         table.edit(port: LiveProxy.http, isTLS: false) { $0.rules = texts.flatMap(Self.rules) }
         try await LiveProxy.run { proxy in
@@ -456,7 +458,8 @@ struct RoutingTests {
             .method(text), .header(name: text, value: text), .query(name: text, value: text),
             .cookie(name: text, value: text), .pathSuffix(text),
         ]
-        let choices = targets.map { RoutingRule.Choice(action: RoutingAction(target: $0, filters: filters)) }
+        let actions = targets.map { RoutingAction(target: $0, filters: filters) } + [Self.annotatedAction(with: text)]
+        let choices = actions.map { RoutingRule.Choice(action: $0) }
         return [.exact(text), .child(of: text)].map {
             RoutingRule(host: $0, path: .exact(text), conditions: conditions, choices: choices)
         }

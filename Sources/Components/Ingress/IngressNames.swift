@@ -6,8 +6,12 @@ package enum IngressNames {
     package static let defaultClassMark = "ingressclass.kubernetes.io/is-default-class"
     /// The annotation with which an Ingress, a Gateway or a route shares its hosts with other namespaces.
     package static let sharingAnnotation = "martlet.io/share-hosts-with"
+    /// The sleep controller's annotation of a Service that wakes on request.
+    static let wakeAnnotation = "martlet.io/wake-on-request"
     /// The ConfigMap in `kube-system` that records which namespace claimed which host.
     package static let hostsConfigMap = "martlet-ingress-hosts"
+    /// The Service in `kube-system` through which the ingress gets addresses from the load balancers' pool.
+    package static let addressService = "martlet-ingress"
     /// The Lease in `kube-system` of the controller's leader election.
     package static let lease = "martlet-ingress"
     /// The Role and RoleBinding in `kube-system` by which nodes read the routing table. A node serves ingress while

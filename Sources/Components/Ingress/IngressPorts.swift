@@ -1,4 +1,5 @@
 package import KubernetesAPI
+package import KubernetesClient
 
 /// The ports at which the ingress controller serves, and the nodes that open them.
 package struct IngressPorts: Hashable, Sendable {
@@ -10,6 +11,16 @@ package struct IngressPorts: Hashable, Sendable {
     package var reserved: [ClosedRange<Int>] = []
     /// The nodes that serve ingress.
     package var nodes = LabelSelector.everything
+    /// The source of addresses for Gateways that have their own.
+    package var gatewayAddresses = GatewayAddressSupply.clusterIPs
+    /// The name of a GatewayClass to create once its CRD is installed; nil for none.
+    package var gatewayClass: String?
+    /// The Secret with the certificate for hosts that have none; nil for a self-signed one.
+    package var defaultCertificate: ObjectKey?
+    /// The cluster's DNS domain.
+    package var domain = "cluster.local"
+    /// The settings that are passed on to the nodes.
+    package var proxy = HAProxySettings()
 
     /// The usual ports, on all nodes.
     package init() {}

@@ -1,6 +1,6 @@
 internal import ControllerRuntime
 package import Core
-internal import KubernetesAPI
+package import KubernetesAPI
 package import KubernetesClient
 internal import Linux
 package import Logging
@@ -16,9 +16,16 @@ internal import Wire
 package struct IngressProxy: Sendable {
     /// The interval at which HAProxy is checked and failures are retried.
     private static let checkInterval = Duration.seconds(2)
+    private static let externalProblemsMax = 20
 
     /// The address at whose port 10254 metrics are served while HAProxy is needed; nil for none.
     package var metricsAddress: String?
+    /// Removes the endpoints on unreachable nodes from one Service's slices. Its result can change at any time.
+    package var reachable: @Sendable ([DiscoveryV1.EndpointSlice]) -> [DiscoveryV1.EndpointSlice] = { $0 }
+    /// The file of the access log, which is written while the routing table asks for it.
+    package var accessLogPath: String?
+    /// The cluster's own address ranges, to which no backend outside the cluster may lead.
+    package var clusterRanges: [CIDR] = []
     private let nodeName: String
     private let process: HAProxyProcess
     private let client: KubernetesClient
@@ -92,8 +99,11 @@ package struct IngressProxy: Sendable {
             let slices = SharedInformers(client: client, clock: clock, seed: seed, logger: self.logger)
             try await withThrowingTaskGroup(of: Void.self) { group in
                 group.addTask { await events.run() }
+                group.addTask { await AuthenticationFailures(process: self.process).report(to: events, clock: clock) }
                 if let host = self.metricsAddress { group.addTask { await self.serveMetrics(at: host) } }
-                try await self.serve(head, informers: slices, loop: loop, events: events)
+                let log = self.accessLogPath.map { AccessLog(pipe: self.process.logPipe, path: $0, clock: clock) }
+                if let log { group.addTask { await log.run(logger: self.logger) } }
+                try await self.serve(head, informers: slices, loop: loop, events: events, log: log)
             }
         }
     }
@@ -102,18 +112,20 @@ package struct IngressProxy: Sendable {
         _ head: Informer<CoreV1.Secret>,
         informers: SharedInformers,
         loop: ReconcileLoop,
-        events: EventRecorder
+        events: EventRecorder,
+        log: AccessLog?
     ) async throws {
         let slices = try informers.informer(DiscoveryV1.EndpointSlice.self, indexes: [.slicesByService])
         slices.onChange { _, _ in loop.noteChange() }
         var driver = HAProxyDriver(process: self.process, clock: self.clock)
         var published: (version: String, table: RoutingTable)?
-        var reported: [String] = []
+        var reported: Set<String> = []
+        let (coder, resolver) = (TableCoder(), ExternalResolver(clock: self.clock) { loop.noteChange() })
         try await loop.run(with: informers) {
             var problems: [String] = []
             if let secret = head.get(PublishedTable.head), secret.metadata.resourceVersion != published?.version {
                 do {
-                    let table = try await PublishedTable.read(head: secret) {
+                    let table = try await PublishedTable.read(head: secret, coder: coder) {
                         try await self.client.get(CoreV1.Secret.self, namespace: PublishedTable.namespace, name: $0)
                     }
                     published = (secret.metadata.resourceVersion, table)
@@ -124,21 +136,21 @@ package struct IngressProxy: Sendable {
             }
             do {
                 if let table = published?.table {
-                    let local = Set(try HostLinks().addresses.compactMap { IPAddress($0) })
-                    // Each Service's slices are read once in a pass, however many of its ports are used.
-                    let cache = Mutex<[String: [String: [EndpointGroup]]]>([:])
-                    try await driver.apply(table, localAddresses: local) { service in
-                        let key = "\(service.namespace)/\(service.name)"
-                        return cache.withLock { cache in
-                            let ports = cache[key] ?? EndpointGroup.byPort(in: slices.list(by: .slicesByService, key))
-                            cache[key] = ports
-                            return ports[service.port] ?? []
-                        }
-                    }
+                    log?.setEnabled(table.settings?.logsAccess == true)
+                    problems += try await self.apply(table, with: &driver, slices: slices, resolver: resolver)
                 }
             } catch {
                 try Task.checkCancellation()
                 problems.append("\(error)")
+            }
+            if let reason = driver.replacement {
+                self.logger.warning("replaced haproxy", metadata: [LogKey.error: "\(reason)"])
+                events.record(
+                    CoreV1.ObjectReference(node: self.nodeName),
+                    .warning,
+                    reason: "IngressProxyReplaced",
+                    message: reason
+                )
             }
             problems += driver.omissions
             for problem in problems where !reported.contains(problem) { self.report(problem, to: events) }
@@ -147,18 +159,36 @@ package struct IngressProxy: Sendable {
             } else {
                 self.logger.failed(to: "serve all routes", cause: problems.joined(separator: "; "), patience: .zero)
             }
-            reported = problems
+            reported = Set(problems)
             return .atTick(every: Self.checkInterval)
         }
+    }
+
+    /// Brings HAProxy to a table, and returns the problems of backends outside the cluster.
+    private func apply(
+        _ table: RoutingTable,
+        with driver: inout HAProxyDriver,
+        slices: Informer<DiscoveryV1.EndpointSlice>,
+        resolver: ExternalResolver
+    ) async throws -> [String] {
+        let local = Set(try HostLinks().addresses.compactMap { IPAddress($0) })
+        let finder = Mutex(
+            EndpointFinder(table, names: resolver.names, localAddresses: local, clusterRanges: self.clusterRanges) {
+                self.reachable(slices.list(by: .slicesByService, $0))
+            }
+        )
+        try await driver.apply(table, localAddresses: local) { backend in finder.withLock { $0.endpoints(of: backend) }
+        }
+        let (hosts, problems) = finder.withLock { ($0.hosts, $0.problems) }
+        resolver.refresh(hosts)
+        return Array(problems.sorted().prefix(Self.externalProblemsMax))
     }
 
     private func serveMetrics(at host: String) async {
         let server = PageServer(at: [.tcp(host: host, port: 10254)]) { path, _ in
             guard path == "/metrics" else { return .notFound }
             do {
-                var page = MetricsWriter()
-                HAProxyStatistics(try await self.process.run(commands: [HAProxyStatistics.command])).write(to: &page)
-                return PageServer.Page(page)
+                return PageServer.Page(try await self.process.metrics(of: nil).page)
             } catch {
                 return PageServer.Page(status: 503, text: "\(error)\n")
             }

@@ -1,4 +1,5 @@
 package import KubernetesAPI
+internal import KubernetesClient
 internal import Wire
 
 /// The RBAC rules that the controller and the nodes' proxies need, and no others.
@@ -8,12 +9,15 @@ package enum IngressRoles {
         let (networking, kinds) = ("networking.k8s.io", GatewayKind.allCases)
         let statuses = kinds.filter { $0 != .referenceGrant }.map { "\($0.plural)/status" }
         return [
-            Self.allow(["list", "watch"], on: ["namespaces", "nodes", "secrets", "services"]),
+            Self.allow(["list", "watch"], on: ["configmaps", "namespaces", "nodes", "secrets", "services"]),
             Self.allow(["list", "watch"], on: ["customresourcedefinitions"], in: "apiextensions.k8s.io"),
             Self.allow(["list", "watch"], on: ["ingressclasses", "ingresses"], in: networking),
             Self.allow(["update"], on: ["ingresses/status"], in: networking),
             Self.allow(Self.reading, on: kinds.map(\.plural), in: GatewayKind.group),
             Self.allow(["update"], on: statuses, in: GatewayKind.group),
+            Self.allow(["create"], on: [GatewayKind.gatewayClass.plural], in: GatewayKind.group),
+            Self.allow(["create", "delete", "patch"], on: ["services"]),
+            Self.allow(["create", "delete", "list", "patch", "watch"], on: ["endpointslices"], in: "discovery.k8s.io"),
             Self.allow(["create", "update"], on: ["events"]),
         ]
     }
@@ -23,6 +27,7 @@ package enum IngressRoles {
         let (writing, coordination) = (["create", "patch", "update"], "coordination.k8s.io")
         return [
             Self.allow(writing + ["delete"], on: ["secrets"], named: PublishedTable.names),
+            Self.allow(writing, on: ["secrets"], named: [IngressCertificates.selfSigned.name]),
             Self.allow(Self.reading + writing, on: ["configmaps"], named: [IngressNames.hostsConfigMap]),
             Self.allow(["create"], on: ["leases"], in: coordination),
             Self.allow(["get", "update"], on: ["leases"], in: coordination, named: [IngressNames.lease]),

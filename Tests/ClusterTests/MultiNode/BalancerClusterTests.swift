@@ -20,9 +20,26 @@ struct BalancerClusterTests {
                 the next has its turn
                 no annotation
                 """,
-                "pool": "answers at 192.0.2.100\n192.0.2.100\nthe pool has no free IPv4 address",
+                "pool": "answers at 192.0.2.100\n192.0.2.100\n"
+                    + "status.loadBalancer: the pool has no free IPv4 address; enlarge loadBalancers.pool",
                 "source ranges": "kept out\nanswers at 192.0.2.100",
                 "reset": "0",
+            ]
+        )
+    }
+
+    @Test(.isolatedMachine, .long, arguments: [("routes", "172.30.0.200"), ("vxlan", "fd00:172:30::c8")])
+    func theIngressObeysPoliciesAndOutlivesANode(backend: String, address: String) throws {
+        let output = try IsolatedMachine.run(
+            "backend=\(backend) vip=\(address)\n" + Self.functions + ShellScript.localCluster
+                + ShellScript.text("BalancerCluster/the-ingress-obeys-policies-and-outlives-a-node")
+        )
+        print("milliseconds with \(backend):\n\(output["times"] ?? "")")
+        KubectlScript.compare(
+            output,
+            [
+                "address": address, "denied": "denied\ndenied\ndenied", "allowed": "3\n3\n3\n3", "others": "1\n0",
+                "dead worker": "2\n2\nTrue\ntold", "back": "3", "dead control plane": "2\n2",
             ]
         )
     }

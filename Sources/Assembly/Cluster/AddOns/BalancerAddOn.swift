@@ -3,6 +3,9 @@ internal import Balancer
 internal import ControllerRuntime
 internal import Controllers
 internal import Core
+internal import Ingress
+internal import KubernetesAPI
+internal import KubernetesClient
 
 /// Addresses for Services of type LoadBalancer: a controller hands them out, and an agent on each node announces them.
 struct BalancerAddOn: AddOn {
@@ -19,8 +22,32 @@ struct BalancerAddOn: AddOn {
         )
         var loadBalancerPool = ""
 
+        @Option(help: "Addresses from the pool for Ingresses, which fail over: one for each IP family, or auto.")
+        var ingressAddresses = ""
+
         func addOn(in options: ClusterOptions) throws -> BalancerAddOn {
-            guard !self.loadBalancerPool.isEmpty else { return BalancerAddOn(isEnabled: self.loadBalancers) }
+            let pool = try self.pool(in: options)
+            let addresses = try self.addressesOfIngress(in: pool, families: options.families)
+            return BalancerAddOn(isEnabled: self.loadBalancers, pool: pool, ingressAddresses: addresses)
+        }
+
+        private func addressesOfIngress(in pool: AddressPool?, families: [IPFamily]) throws -> [IPAddress]? {
+            guard !self.ingressAddresses.isEmpty else { return nil }
+            func refusal(_ problem: String) -> BootstrapError {
+                BootstrapError(.badOption, "--ingress-addresses \(self.ingressAddresses) \(problem)")
+            }
+            guard let pool else { throw refusal("needs --load-balancer-pool") }
+            guard self.ingressAddresses != "auto" else { return [] }
+            let texts = self.ingressAddresses.split(separator: ",")
+            let addresses = texts.compactMap { IPAddress(String($0)) }.filter(pool.contains)
+            guard Set(addresses.map(\.family)).intersection(families).count == texts.count else {
+                throw refusal("must be auto, or one address from \(pool) for each of the cluster's IP families")
+            }
+            return addresses
+        }
+
+        private func pool(in options: ClusterOptions) throws -> AddressPool? {
+            guard !self.loadBalancerPool.isEmpty else { return nil }
             func refusal(_ problem: String) -> BootstrapError {
                 BootstrapError(.badOption, "--load-balancer-pool \(self.loadBalancerPool) \(problem)")
             }
@@ -36,22 +63,45 @@ struct BalancerAddOn: AddOn {
             if let address = options.virtualIP, pool.contains(address) {
                 throw BootstrapError(.badOption, "--control-plane-vip \(address) lies in --load-balancer-pool")
             }
-            return BalancerAddOn(pool: pool)
+            return pool
         }
     }
 
     static let settings = Setting.section(
         .allControlPlanes,
-        [("loadBalancers.enabled", "load-balancers", .flag), ("loadBalancers.pool", "load-balancer-pool", .list)]
+        [
+            ("loadBalancers.enabled", "load-balancers", .flag), ("loadBalancers.pool", "load-balancer-pool", .list),
+            ("loadBalancers.ingressAddresses", "ingress-addresses", .list),
+        ]
     )
 
     /// False if Services of type LoadBalancer are left to other controllers.
     var isEnabled = true
     /// The pool of addresses for load balancers; nil to use the nodes' own addresses.
     var pool: AddressPool?
+    /// The pool's addresses for Ingresses: empty for any, and nil to use the nodes' own addresses.
+    var ingressAddresses: [IPAddress]?
 
     var flags: [String: String?] {
-        ["--load-balancers": self.isEnabled ? nil : "false", "--load-balancer-pool": self.pool?.description]
+        [
+            "--load-balancers": self.isEnabled ? nil : "false", "--load-balancer-pool": self.pool?.description,
+            "--ingress-addresses": self.ingressAddresses.map { FamilyList.text($0).nonEmpty ?? "auto" },
+        ]
+    }
+
+    func keeper(on controlPlane: ControlPlaneNode, informers: SharedInformers?) throws -> Keeper? {
+        guard let informers else { return nil }
+        let key = IngressAddressService.key
+        let cache = try informers.informer(
+            CoreV1.Service.self,
+            namespace: key.namespace,
+            fieldSelector: "metadata.name=\(key.name)"
+        )
+        let service = IngressAddressService(
+            addresses: self.ingressAddresses,
+            ports: controlPlane.options.addOns.ingress.routing
+        )
+        return { try await service.keep(controlPlane.ownClient, cache: cache) }
     }
 
     /// Returns the controller even if the add-on is disabled, so that it takes back the addresses that it assigned.
@@ -61,14 +111,16 @@ struct BalancerAddOn: AddOn {
 
     func components(on node: NodeComponents) -> [NodeComponents.Component] {
         guard self.supply(node.options) != .off else { return [] }
-        let agent = BalancerAgent(
+        var agent = BalancerAgent(
             nodeName: node.options.nodeName,
             nodeAddress: node.options.nodeAddress,
             client: node.registration.client,
             clock: node.clock,
             logger: node.logger.of("load-balancers")
         )
-        return [("load-balancers", { try await agent.run(seed: .random(in: 0...UInt64.max)) })]
+        let haproxy = IngressAddOn.haproxy(node.options)
+        agent.ingress = (IngressAddressService.key, { haproxy.configurationVersion != nil && haproxy.isRunning })
+        return [("load-balancers", { [agent] in try await agent.run(seed: .random(in: 0...UInt64.max)) })]
     }
 
     private func supply(_ options: ClusterOptions) -> BalancerAddressController.Supply {

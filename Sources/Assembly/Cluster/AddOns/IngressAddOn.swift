@@ -1,7 +1,9 @@
 internal import ArgumentParser
+internal import Core
 internal import Ingress
 internal import KubernetesAPI
 internal import KubernetesClient
+internal import Proxy
 
 /// Ingresses and Gateways: a controller publishes a routing table, and HAProxy serves it on the nodes.
 struct IngressAddOn: AddOn {
@@ -25,17 +27,65 @@ struct IngressAddOn: AddOn {
         )
         var nodeSelector = ""
 
+        @Option(
+            help:
+                "CIDRs of the proxies in front of ingress whose X-Forwarded-* headers are trusted, separated by commas."
+        )
+        var ingressTrustedProxies = ""
+
+        @Option(help: "Expect the PROXY protocol from the trusted proxies, instead of those headers: true or false.")
+        var ingressProxyProtocol = false
+
+        @Option(help: "Log every request to Ingresses and Gateways, for `mctl logs`: true or false.")
+        var ingressAccessLog = false
+
+        @Option(help: "Name of a GatewayClass to create as soon as the Gateway API's CRDs are installed.")
+        var ingressGatewayClass = ""
+
+        @Option(help: "The Secret NAMESPACE/NAME for hosts without a certificate, instead of a self-signed one.")
+        var ingressDefaultCertificate = ""
+
         func addOn() throws -> IngressAddOn {
             guard [self.httpPort, self.httpsPort].allSatisfy((1...65_535).contains), self.httpPort != self.httpsPort
             else {
                 throw BootstrapError(.badOption, "--ingress-http-port and --ingress-https-port must be two valid ports")
             }
-            return IngressAddOn(
-                isEnabled: self.ingress,
-                httpPort: self.httpPort,
-                httpsPort: self.httpsPort,
-                nodes: try self.nodes()
-            )
+            var routing = IngressPorts()
+            (routing.http, routing.https, routing.nodes) = (self.httpPort, self.httpsPort, try self.nodes())
+            routing.gatewayClass = self.ingressGatewayClass.nonEmpty
+            if let name = routing.gatewayClass, let problem = NameRules.dnsSubdomain(name).first {
+                throw BootstrapError(.badOption, "--ingress-gateway-class \(name): \(problem)")
+            }
+            routing.defaultCertificate = try self.defaultCertificate()
+            routing.proxy.trustedProxies = try self.trustedProxies()
+            routing.proxy.usesProxyProtocol = self.ingressProxyProtocol
+            routing.proxy.logsAccess = self.ingressAccessLog
+            return IngressAddOn(isEnabled: self.ingress, routing: routing)
+        }
+
+        private func defaultCertificate() throws -> ObjectKey? {
+            guard let text = self.ingressDefaultCertificate.nonEmpty else { return nil }
+            let names = text.split(separator: "/", omittingEmptySubsequences: false).map(String.init)
+            guard names.count == 2, names.allSatisfy({ NameRules.dnsSubdomain($0).isEmpty }) else {
+                throw BootstrapError(.badOption, "--ingress-default-certificate: \(text) is not NAMESPACE/NAME")
+            }
+            return ObjectKey(namespace: names[0], name: names[1])
+        }
+
+        private func trustedProxies() throws -> [String] {
+            let (flag, texts) = ("--ingress-trusted-proxies", self.ingressTrustedProxies.split(separator: ","))
+            guard !texts.isEmpty || !self.ingressProxyProtocol else {
+                throw BootstrapError(.badOption, "--ingress-proxy-protocol needs the senders' CIDRs in \(flag)")
+            }
+            guard texts.count <= HAProxySettings.trustedProxiesMax else {
+                throw BootstrapError(.badOption, "\(flag) has more than \(HAProxySettings.trustedProxiesMax) CIDRs")
+            }
+            return try texts.map { text in
+                guard let range = CIDR(String(text)) else {
+                    throw BootstrapError(.badOption, "\(flag): \(text) is not a CIDR, such as 192.0.2.7/32")
+                }
+                return range.description
+            }
         }
 
         /// Parses the node selector. Refuses labels that a node may set on itself, because any node could then obtain
@@ -66,29 +116,41 @@ struct IngressAddOn: AddOn {
                 ("ingress.httpPort", "ingress-http-port", .number),
                 ("ingress.httpsPort", "ingress-https-port", .number),
             ]
-        ) + Setting.section(.allControlPlanes, [("ingress.nodeSelector", "ingress-node-selector", .text)])
+        )
+        + Setting.section(
+            .allControlPlanes,
+            [
+                ("ingress.gatewayClass", "ingress-gateway-class", .text),
+                ("ingress.nodeSelector", "ingress-node-selector", .text),
+                ("ingress.defaultCertificate", "ingress-default-certificate", .text),
+                ("ingress.trustedProxies", "ingress-trusted-proxies", .list),
+                ("ingress.proxyProtocol", "ingress-proxy-protocol", .flag),
+                ("ingress.accessLog", "ingress-access-log", .flag),
+            ]
+        )
 
     var isEnabled = true
-    /// The nodes' port for Ingresses without TLS.
-    var httpPort = 80
-    /// The nodes' port for Ingresses with TLS.
-    var httpsPort = 443
-    /// The nodes that serve ingress, and that therefore get the private keys of its certificates.
-    var nodes = LabelSelector.everything
+    /// The settings of the controller.
+    var routing = IngressPorts()
 
     var flags: [String: String?] {
         [
             "--ingress": self.isEnabled ? nil : "false",
-            "--ingress-http-port": self.httpPort == 80 ? nil : "\(self.httpPort)",
-            "--ingress-https-port": self.httpsPort == 443 ? nil : "\(self.httpsPort)",
-            "--ingress-node-selector": self.nodes.isEverything ? nil : self.nodes.description,
+            "--ingress-http-port": self.routing.http == 80 ? nil : "\(self.routing.http)",
+            "--ingress-https-port": self.routing.https == 443 ? nil : "\(self.routing.https)",
+            "--ingress-gateway-class": self.routing.gatewayClass,
+            "--ingress-node-selector": self.routing.nodes.isEverything ? nil : self.routing.nodes.description,
+            "--ingress-default-certificate": self.routing.defaultCertificate.map { "\($0)" },
+            "--ingress-trusted-proxies": self.routing.proxy.trustedProxies.joined(separator: ",").nonEmpty,
+            "--ingress-proxy-protocol": self.routing.proxy.usesProxyProtocol ? "true" : nil,
+            "--ingress-access-log": self.routing.proxy.logsAccess ? "true" : nil,
         ]
     }
 
     func keeper(on controlPlane: ControlPlaneNode, informers: SharedInformers?) throws -> Keeper? {
         guard self.isEnabled else { return nil }
-        let caches = try informers.map { try IngressObjects.Caches($0, nodes: self.nodes) }
-        return { try await IngressObjects.keep(controlPlane.ownClient, nodes: self.nodes, caches: caches) }
+        let caches = try informers.map { try IngressObjects.Caches($0, nodes: self.routing.nodes) }
+        return { try await IngressObjects.keep(controlPlane.ownClient, nodes: self.routing.nodes, caches: caches) }
     }
 
     func components(on controlPlane: ControlPlaneNode) -> [NodeComponents.Component] {
@@ -129,7 +191,11 @@ struct IngressAddOn: AddOn {
             clock: node.clock,
             logger: node.logger.of("ingress-proxy")
         )
+        proxy.reachable = node.unreachableNodes.removed
         proxy.metricsAddress = node.options.metrics.address
+        proxy.accessLogPath = node.layout.accessLog
+        let virtualIP = node.options.virtualIP.flatMap { CIDR(address: $0, prefixLength: $0.family.bits) }
+        proxy.clusterRanges = node.options.podRanges + node.options.serviceRanges + [virtualIP].compactMap(\.self)
         try await proxy.run(seed: .random(in: 0...UInt64.max))
     }
 
@@ -143,8 +209,10 @@ struct IngressAddOn: AddOn {
     /// Returns the ports for Ingresses. The ports of SSH and of the cluster, and the NodePort range, are reserved: no
     /// Gateway may use them, even while they are free.
     private func ports(_ options: ClusterOptions) -> IngressPorts {
-        var ports = IngressPorts()
-        (ports.http, ports.https, ports.nodes) = (self.httpPort, self.httpsPort, self.nodes)
+        var ports = self.routing
+        ports.domain = options.domain
+        if options.addOns.balancer.pool != nil { ports.gatewayAddresses = .pool }
+        if !options.addOns.balancer.isEnabled || options.hasCloudProvider { ports.gatewayAddresses = .external }
         let own =
             [
                 22, options.securePort, options.storePort, options.storePeerPort, options.kubeletPort,

@@ -1,42 +1,24 @@
-internal import Controllers
 internal import KubernetesAPI
 internal import KubernetesClient
 internal import Wire
 
-/// The objects for dynamic provisioning: the local driver's CSIDriver and StorageClass, and its controllers' role.
+/// The objects for dynamic provisioning: the local driver's CSIDriver and StorageClass.
 enum StorageObjects {
     /// The informers for these objects. An object that is correct in the cache needs no request to the API server.
     struct Caches: Sendable {
         let drivers: Informer<StorageV1.CSIDriver>
         let classes: Informer<StorageV1.StorageClass>
-        let role: Informer<RBACV1.ClusterRole>
-        let bindings: Informer<RBACV1.ClusterRoleBinding>
 
         init(_ informers: SharedInformers) throws {
             self.drivers = try informers.informer()
             self.classes = try informers.informer()
-            self.role = try informers.informer(RBACV1.ClusterRole.self, named: ObjectKey(name: StorageObjects.roleName))
-            self.bindings = try informers.informer()
         }
     }
 
     private static let className = StorageV1.StorageClass.localName
-    private static let roleName = "martlet:" + LocalVolumeControllers.account
 
     /// Creates the missing objects, and reverts changes that would keep the driver from working.
     static func keep(_ client: KubernetesClient, caches: Caches?) async throws {
-        let role = RBACV1.ClusterRole {
-            $0.metadata.name = Self.roleName
-            $0.metadata.annotations = [DefaultObjects.autoupdate: "true"]
-            $0.rules = LocalVolumeControllers.rules
-        }
-        try await DefaultObjects.keep(role, client, cache: caches?.role) { found in
-            guard found.metadata.annotations[DefaultObjects.autoupdate] != "false" else { return found }
-            var right = found
-            right.rules += role.rules.filter { !found.rules.contains($0) }
-            return right
-        }
-        try await DefaultObjects.keep(binding: Self.binding, client, cache: caches?.bindings)
         let driver = StorageV1.CSIDriver {
             $0.metadata.name = CSI.LocalDriver.name
             $0.spec.attachRequired = false
@@ -62,19 +44,6 @@ enum StorageObjects {
             $0.provisioner = CSI.LocalDriver.name
             $0.volumeBindingMode = .waitForFirstConsumer
             $0.allowVolumeExpansion = true
-        }
-    }
-
-    private static var binding: RBACV1.ClusterRoleBinding {
-        RBACV1.ClusterRoleBinding {
-            $0.metadata.name = Self.roleName
-            $0.metadata.annotations = [DefaultObjects.autoupdate: "true"]
-            $0.roleRef = RBACV1.RoleRef(kind: "ClusterRole", name: Self.roleName)
-            $0.subjects = [
-                RBACV1.Subject {
-                    ($0.kind, $0.namespace, $0.name) = ("ServiceAccount", "kube-system", LocalVolumeControllers.account)
-                }
-            ]
         }
     }
 }

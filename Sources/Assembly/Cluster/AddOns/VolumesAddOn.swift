@@ -38,7 +38,12 @@ struct VolumesAddOn: AddOn {
     func keeper(on controlPlane: ControlPlaneNode, informers: SharedInformers?) throws -> Keeper? {
         guard self.isEnabled else { return nil }
         let caches = try informers.map(StorageObjects.Caches.init)
-        return { try await StorageObjects.keep(controlPlane.ownClient, caches: caches) }
+        let (account, rules) = (LocalVolumeControllers.account, LocalVolumeControllers.rules)
+        let role = try ControllerRole(account: account, rules: rules, informers: informers)
+        return {
+            try await role.keep(controlPlane.ownClient)
+            try await StorageObjects.keep(controlPlane.ownClient, caches: caches)
+        }
     }
 
     func controllers(_ options: ClusterOptions) -> [any Controller] { self.isEnabled ? LocalVolumeControllers.all : [] }

@@ -26,6 +26,7 @@ extension ClusterOptions {
         try node.network.apply(to: &self)
         self.addOns = try node.addOns(in: self)
         self.proxyPorts = try node.proxy.ports(in: self)
+        self.serviceRouting = try node.routing.routing()
         self.metrics = try node.metrics.listener(in: self)
         self.externalStore = try node.etcd.store()
         try node.store.apply(to: &self)

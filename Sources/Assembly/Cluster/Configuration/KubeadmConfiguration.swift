@@ -77,7 +77,7 @@ package struct KubeadmConfiguration: Equatable {
         }
         let field = String(path.drop { $0 != "." }.dropFirst())
         guard let (prefix, component) = Self.extraArguments.first(where: { field.hasPrefix($0.key) }) else {
-            let isOfProxy = path.hasPrefix("KubeProxyConfiguration.") && field != "nodePortAddresses"
+            let isOfProxy = path.hasPrefix("KubeProxyConfiguration.")
             // Only the first token is made, and always with kubeadm's usual rights.
             let isOfToken = field.hasPrefix("bootstrapTokens[") && !field.hasPrefix("bootstrapTokens[0]")
             let isHarmless =
@@ -209,6 +209,7 @@ package struct KubeadmConfiguration: Equatable {
         "ClusterConfiguration.etcd.local.extraArgs.election-timeout": "--election-timeout",
         "ClusterConfiguration.scheduler.extraArgs.config": "--scheduler-config",
         "ClusterConfiguration.scheduler.extraArgs.feature-gates": "--feature-gates",
+        "KubeProxyConfiguration.nodePortAddresses": "--nodeport-addresses",
     ]
 
     private static let joinFields = [

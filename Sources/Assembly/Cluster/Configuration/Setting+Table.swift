@@ -110,6 +110,8 @@ extension Setting {
                 ("networking.dnsDomain", "cluster-domain", .text),
                 ("networking.backend", "network-backend", .choice(["auto", "routes", "vxlan", "wireguard", "none"])),
                 ("networking.adminNetworkPolicy", "admin-network-policy", .flag),
+                ("proxy.nodePortAddresses", "nodeport-addresses", .list),
+                ("proxy.probeNodes", "probe-nodes", .flag),
             ]
         )
         + Self.section(

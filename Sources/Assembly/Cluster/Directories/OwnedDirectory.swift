@@ -108,7 +108,7 @@ extension OwnedDirectory {
             names: [
                 "pki", "store", "images", "kubelet", "manifests", "cni", "logs", "audit", "shim", "node-flags",
                 "api-servers", "pod-cidrs", "store-members", "before-upgrade", "nodes", "volumes", "crashes",
-                "user-kubeconfigs", "journal-unit", "proxy", "last-backup", "host-paths", "host-names",
+                "user-kubeconfigs", "journal-unit", "proxy", "last-backup", "host-paths", "host-names", "ingress",
                 // The runtime's records, with what containers have written.
                 "sandboxes", "containers",
             ],

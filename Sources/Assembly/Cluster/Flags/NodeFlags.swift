@@ -29,6 +29,7 @@ package struct NodeFlags: ParsableArguments {
     @OptionGroup(title: "Load balancers") var balancer: BalancerAddOn.Flags
     @OptionGroup(title: "Firewall") var firewall: FirewallAddOn.Flags
     @OptionGroup(title: "Service proxy") var proxy: ProxyPorts.Flags
+    @OptionGroup(title: "Service proxy") var routing: ServiceRouting.Flags
     @OptionGroup(title: "Metrics") var metrics: MetricsListener.Flags
     @OptionGroup(title: "Store") var etcd: ExternalStore.Flags
     @OptionGroup(title: "Store") var store: StoreFlags

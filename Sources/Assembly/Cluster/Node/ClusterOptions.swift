@@ -37,6 +37,7 @@ package struct ClusterOptions: Hashable, Sendable {
     package var kubeletPort = 10250
     /// The ports of the service proxy's health and metrics endpoints.
     var proxyPorts = ProxyPorts()
+    var serviceRouting = ServiceRouting()
     var metrics = MetricsListener()
     /// The cluster's pod CIDR of the primary IP family.
     package var podRange: CIDR

@@ -99,6 +99,7 @@ extension ControlPlaneNode {
             let approver = KubeletServingApprover(reserved: self.options.reservedNames)
             configuration.additionalControllers = [BootstrapSigner(), TokenCleaner(), approver]
         }
+        configuration.additionalControllers.append(SleepController())
         configuration.additionalControllers += self.options.addOns.all.flatMap { $0.controllers(self.options) }
         configuration.leaderElectionIdentity = self.candidate
         configuration.isOnlyCandidate = self.isOnlyControlPlane

@@ -1,3 +1,4 @@
+internal import Controllers
 internal import Core
 internal import Identity
 internal import Ingress
@@ -48,7 +49,9 @@ extension ControlPlaneNode {
         }
         let bindings: AddOn.Keeper = { try await DefaultObjects.keepBindings(self.ownClient, cache: caches?.bindings) }
         let addOns = try self.options.addOns.all.compactMap { try $0.keeper(on: self, informers: informers) }
-        return [policies] + ([bindings] + addOns).map(self.asLeader)
+        let role = try ControllerRole(account: SleepController.name, rules: SleepController.rules, informers: informers)
+        let sleep: AddOn.Keeper = { try await role.keep(self.ownClient) }
+        return [policies, sleep] + ([bindings] + addOns).map(self.asLeader)
     }
 
     private func asLeader(_ keep: @escaping AddOn.Keeper) -> AddOn.Keeper {

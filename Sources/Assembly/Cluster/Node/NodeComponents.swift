@@ -1,6 +1,7 @@
 internal import APIServer
 internal import Core
 internal import Identity
+internal import Ingress
 internal import Kubelet
 internal import KubernetesAPI
 internal import KubernetesClient
@@ -31,6 +32,7 @@ struct NodeComponents: Sendable {
     /// Makes the kubelet, with the certificates of this kind of node.
     let kubelet: @Sendable (inout Kubelet.Configuration, Logger) throws -> Kubelet
     let addedServiceRanges = AddedServiceRanges()
+    let unreachableNodes = UnreachableNodes()
 
     var layout: ClusterLayout { ClusterLayout(self.options) }
     var clock: any WallClock { self.registration.clock }
@@ -219,8 +221,17 @@ struct NodeComponents: Sendable {
             configuration.wireGuardKey = try WireGuardKey(path: self.layout.wireGuardKey).privateKey
         }
         let logger = self.logger.of("pod-router")
-        try await PodRouter(configuration, client: self.client(.proxy), clock: self.clock, logger: logger)
-            .run(seed: .random(in: 0...UInt64.max))
+        var router = PodRouter(configuration, client: try self.client(.proxy), clock: self.clock, logger: logger)
+        if self.options.serviceRouting.probesNodes {
+            router.prober = NodeProber(
+                nodeName: self.options.nodeName,
+                unreachable: self.unreachableNodes,
+                client: self.registration.client,
+                clock: self.clock,
+                logger: logger
+            )
+        }
+        try await router.run(seed: .random(in: 0...UInt64.max))
     }
 
     private func runPolicyEnforcer(_ attachments: AttachedPods) async throws {
@@ -235,6 +246,9 @@ struct NodeComponents: Sendable {
             let address = IPAddress(self.options.nodeAddress)
         {
             compiler.dns = .init(service: service, address: address, port: self.options.addOns.dns.port)
+        }
+        if self.options.addOns.ingress.isEnabled {
+            compiler.ingress = IngressPeer(userName: "haproxy", podRanges: self.options.podRanges)
         }
         try await PolicyEnforcer(
             compiler: compiler,
@@ -270,6 +284,8 @@ struct NodeComponents: Sendable {
             let server = ImageServer(try ImageStore(directory: self.layout.images), logger: self.logger.of("runtime"))
             configuration.imageServer = { try await server.answer($0, from: $1, to: $2) }
         }
+        configuration.ingressLogPath = self.layout.accessLog
+        configuration.ingressMetrics = { try await IngressAddOn.haproxy(self.options).metrics(of: $0) }
         try await self.kubelet(&configuration, self.logger.of("kubelet")).run()
     }
 
@@ -284,6 +300,9 @@ struct NodeComponents: Sendable {
         )
         configuration.metricsAddress = self.options.metrics.address ?? configuration.metricsAddress
         configuration.tableName = self.options.tableName
+        configuration.nodeClient = try self.client(.kubelet)
+        configuration.nodePortRanges = self.options.nodePortRanges
+        configuration.unreachableNodes = self.unreachableNodes
         if self.options.isMultiNode, self.options.addOns.dns.isEnabled {
             configuration.localSlices = [DNSObjects(options: self.options).slice]
         }

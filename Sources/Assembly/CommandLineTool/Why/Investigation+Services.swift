@@ -50,7 +50,7 @@ extension Investigation {
         }
     }
 
-    private func emptySelection(of service: Manifest) async -> Cause {
+    private func emptySelection(of service: Manifest) async -> Cause? {
         let selector = service.json.labels("spec.selector")
         for type in ["deployments", "statefulsets", "daemonsets"] {
             guard
@@ -58,6 +58,12 @@ extension Investigation {
                     $0.json.hasLabels(selector, at: "spec.template.metadata.labels")
                 })
             else { continue }
+            // A sleeping workload is well: the next connection wakes it.
+            if owner.json[at: "spec.replicas"] == 0,
+                service.json[at: "metadata.annotations"]?["martlet.io/wake-on-request"]?.string != nil
+            {
+                return nil
+            }
             let idle = Cause(
                 owner,
                 "ScaledToZero",
@@ -172,6 +178,7 @@ extension Investigation {
             )
         }
         guard ingress.json.list("status.loadBalancer.ingress").isEmpty else {
+            if let cause = await self.refusedAnnotations(of: ingress) { return cause }
             // The Services and Secrets have been found above, so a warning that one is missing is out of date.
             guard let warning = await self.evidence.event(about: ingress), !warning.hasSuffix(" does not exist") else {
                 return nil

@@ -1,5 +1,6 @@
 internal import ArgumentParser
 internal import Documents
+internal import Ingress
 
 /// `mctl why [TYPE/NAME]` and `mctl why connect POD TARGET:PORT`.
 struct WhyCommand: SessionCommand {
@@ -33,10 +34,17 @@ struct WhyCommand: SessionCommand {
         var verdict: String
         /// The things that could not be read.
         var gaps: [String]
+        /// The treatment of its annotations, if the subject is one Ingress that Martlet serves.
+        var annotations: [AnnotationVerdict] = []
 
         /// - Parameter program: the words with which a suggested command begins.
         func json(program: [String]) -> JSONValue {
-            ["causes": .array(self.causes.map { $0.json(program: program) }), "unread": JSONValue(strings: self.gaps)]
+            var object: JSONObject = [
+                "causes": .array(self.causes.map { $0.json(program: program) }),
+                "unread": JSONValue(strings: self.gaps),
+            ]
+            if !self.annotations.isEmpty { object["annotations"] = .array(self.annotations.map(\.json)) }
+            return .object(object)
         }
     }
 
@@ -53,6 +61,9 @@ struct WhyCommand: SessionCommand {
                     ? [Cause.clean(report.verdict) + (report.gaps.isEmpty ? "." : ", as far as could be read.")]
                     : Array(texts.joined(separator: [""]))
             )
+            if !report.annotations.isEmpty {
+                session.terminal.write(lines: ["", "Annotations:"] + report.annotations.map(\.line))
+            }
             if !report.gaps.isEmpty {
                 session.terminal.writeError("Warning: could not read \(report.gaps.joined(separator: ", "))\n")
             }
@@ -65,23 +76,28 @@ struct WhyCommand: SessionCommand {
             throw CommandError.usage("--all-namespaces takes no arguments", of: "why")
         }
         let investigation = Investigation(evidence: try await Evidence(session, probes: self.probe))
+        var annotations: [AnnotationVerdict] = []
         let (causes, verdict) =
-            try await self.targets.first == "connect" ? self.connection(investigation) : self.objects(investigation)
+            try await self.targets.first == "connect"
+            ? self.connection(investigation) : self.objects(investigation, annotations: &annotations)
         let gaps = investigation.evidence.gaps.distinct
         guard !causes.isEmpty || !investigation.evidence.isEmpty else {
             throw CommandError("could not read \(gaps.joined(separator: ", "))")
         }
-        return Report(causes: causes, verdict: verdict, gaps: gaps)
+        return Report(causes: causes, verdict: verdict, gaps: gaps, annotations: annotations)
     }
 
     /// Returns the causes, and the sentence for when there are none.
-    private func objects(_ investigation: Investigation) async throws -> ([Cause], verdict: String) {
+    private func objects(_ investigation: Investigation, annotations: inout [AnnotationVerdict]) async throws -> (
+        [Cause], verdict: String
+    ) {
         let (evidence, session) = (investigation.evidence, investigation.evidence.session)
         guard self.targets.isEmpty else {
             var objects: [Manifest] = []
             try await ObjectSelection(arguments: self.targets, listsByDefault: true).forEach(session) {
                 objects.append($0)
             }
+            if objects.count == 1 { annotations = await investigation.annotations(of: objects[0]) }
             var verdict = "Nothing is wrong with "
             verdict += objects.count == 1 ? objects[0].shortTitle : "\(objects.count) objects"
             if objects.count == 1, objects[0].resource.objectPrefix == "persistentvolumeclaim",

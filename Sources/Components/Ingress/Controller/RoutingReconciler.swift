@@ -16,6 +16,8 @@ struct RoutingReconciler {
     /// The interval at which events are repeated. They expire after an hour, and nothing else shows an Ingress's
     /// problems.
     private static let reminderInterval = Duration.seconds(1800)
+    /// The pause after a quota or a policy has refused a Gateway's Service. Any tenant can bring that about.
+    private static let refusalInterval = Duration.seconds(30)
     private static let eventsPerObjectMax = 10
     private static let component = "ingress-controller"
     private static let claimsScope = InformerScope(
@@ -29,11 +31,14 @@ struct RoutingReconciler {
     private let clock: any WallClock
     private let logger: Logger
     private let events: EventRecorder
+    private let coder = TableCoder()
     private var gateways: GatewayCache
     /// Nil until the claims of the former leader have been read.
     private var memory: ClusterTranslation.Memory?
     /// The problems last recorded for each of our Ingresses, by UID.
     private var reported: [String: (problems: [FieldProblem], time: Instant)] = [:]
+    /// The times at which the Services of Gateways were refused, by the Gateways' UIDs and generations.
+    private var refusals: [String: Instant] = [:]
     private var hasFailed = false
 
     init(ports: IngressPorts, gateways: GatewayCache, client: KubernetesClient, clock: any WallClock, logger: Logger) {
@@ -52,7 +57,8 @@ struct RoutingReconciler {
                 self.hasFailed = false
                 await self.attempt { try await $0.pass(informers.withWorld { copy $0 }) }
                 if !self.hasFailed { self.logger.succeeded(to: "reconcile", "routes") }
-                return .within(self.hasFailed ? Self.retryInterval : Self.reminderInterval)
+                let pause = self.refusals.isEmpty ? Self.reminderInterval : Self.refusalInterval
+                return .within(self.hasFailed ? Self.retryInterval : pause)
             }
         }
     }
@@ -65,15 +71,27 @@ struct RoutingReconciler {
         }
         loop.watch(Self.claimsScope, in: informers)
         loop.watch(CoreV1.Namespace.self, in: informers) { $1.metadata.labels = $0.metadata.labels }
+        if self.gateways.resources[.gateway] != nil {
+            loop.watch(DiscoveryV1.EndpointSlice.self, in: informers) { slice, kept in
+                if GatewayService.owns(slice.metadata) || slice.ports.contains(where: { $0.protocol == .udp }) {
+                    kept = slice
+                }
+            }
+        }
         loop.watch(CoreV1.Service.self, in: informers) {
+            if GatewayService.owns($0.metadata) { $1 = $0 }
             ($1.spec.type, $1.spec.ports, $1.status) = ($0.spec.type, $0.spec.ports, $0.status)
+            $1.spec.externalName = $0.spec.externalName
+            guard let mark = $0.metadata.annotations[IngressNames.wakeAnnotation] else { return }
+            ($1.metadata.annotations[IngressNames.wakeAnnotation], $1.spec.clusterIP) = (mark, $0.spec.clusterIP)
         }
         loop.watch(CoreV1.Secret.self, in: informers) { secret, kept in
             let isPart =
                 secret.metadata.namespace == PublishedTable.namespace
                 && PublishedTable.names.contains(secret.metadata.name)
-            kept.data = secret.data.filter { isPart || $0.key == "tls.crt" || $0.key == "tls.key" }
+            kept.data = secret.data.filter { isPart || ReferencedObjects.isNeeded($0.key, bytes: $0.value) }
         }
+        loop.watch(CoreV1.ConfigMap.self, in: informers) { $1.data = ReferencedObjects.needed(of: $0.data) }
         loop.watch(CoreV1.Node.self, in: informers) { node, kept in
             (kept.metadata.labels, kept.status.addresses) = (node.metadata.labels, node.status.addresses)
             kept.status.conditions = node.status.conditions.filter { $0.type == .ready }.map { ready in
@@ -97,13 +115,19 @@ struct RoutingReconciler {
     private mutating func pass(_ world: World) async throws {
         let documents = try await self.gateways.read(world, client: self.client)
         let (memory, ports, now) = (try await self.recall(), self.ports, self.clock.now())
+        let hasListenerSets = self.gateways.resources[.listenerSet] != nil
         let translation = try await offloaded {
-            ClusterTranslation(world: world, documents: .init(documents), ports: ports, memory: memory, now: now)
+            let documents = GatewayDocuments(documents, hasListenerSets: hasListenerSets)
+            return ClusterTranslation(world: world, documents: documents, ports: ports, memory: memory, now: now)
         }
         self.memory = translation.memory
+        if translation.needsDefaultCertificate, world.get(CoreV1.Secret.self, IngressCertificates.selfSigned) == nil {
+            await self.attempt { try await $0.create(IngressCertificates.makeSelfSigned(now: now)) }
+        }
         // The claims go first, so that the next leader knows the owner of every host that has been served.
         await self.attempt { try await $0.record(translation.memory.claims, in: world) }
         try await self.publish(translation.table, in: world)
+        await self.keep(translation.gatewayObjects, in: world)
         for update in translation.statuses { await self.attempt { try await $0.write(update) } }
         let ingresses = world.list(NetworkingV1.Ingress.self)
         let uids = Set(ingresses.map(\.metadata.uid))
@@ -112,6 +136,33 @@ struct RoutingReconciler {
         for ingress in ingresses {
             await self.attempt {
                 try await $0.report(problems[ObjectKey(ingress.metadata)], of: ingress, addresses: addresses)
+            }
+        }
+    }
+
+    private mutating func keep(_ all: [GatewayService.Objects], in world: World) async {
+        let (writer, now) = (GatewayObjectWriter(world: world, client: self.client), self.clock.steady())
+        if let name = self.ports.gatewayClass, let resource = self.gateways.resources[.gatewayClass] {
+            await self.attempt { _ in try await writer.keepClass(named: name, as: resource) }
+        }
+        for slice in writer.leftovers(besides: all.flatMap(\.slices)) {
+            await self.attempt { _ in try await writer.delete(slice) }
+        }
+        for service in writer.leftovers(besides: all.map(\.service)) {
+            await self.attempt { _ in try await writer.delete(service) }
+        }
+        self.refusals = self.refusals.filter { now - $0.value < Self.refusalInterval }
+        for objects in all {
+            let version = "\(objects.gateway.metadata.uid) \(objects.gateway.metadata.generation)"
+            await self.attempt { reconciler in
+                do {
+                    for slice in objects.slices { try await writer.write(slice) }
+                    if reconciler.refusals[version] == nil { try await writer.write(objects.service) }
+                } catch let error as StatusError where [400, 403, 422].contains(error.code) {
+                    reconciler.refusals[version] = now
+                    let gateway = objects.gateway.reference
+                    reconciler.events.record(gateway, .warning, reason: "FailedToWriteService", message: "\(error)")
+                }
             }
         }
     }
@@ -156,17 +207,14 @@ struct RoutingReconciler {
     private func write(_ update: GatewayTranslation.Update) async throws {
         let document = update.document
         try await self.gateways.write(status: update.status, of: document, client: self.client)
-        let reference = CoreV1.ObjectReference {
-            ($0.apiVersion, $0.kind) = (document.json["apiVersion"]?.string ?? "", document.kind.rawValue)
-            ($0.namespace, $0.name, $0.uid) = (document.key.namespace, document.key.name, document.metadata.uid)
-        }
         for problem in update.warnings.prefix(Self.eventsPerObjectMax) {
-            self.events.record(reference, .warning, reason: problem.reason, message: problem.message)
+            self.events.record(document.reference, .warning, reason: problem.reason, message: problem.message)
         }
     }
 
     private func publish(_ table: RoutingTable, in world: World) async throws {
-        let secrets = try await offloaded { try PublishedTable.secrets(for: table) }
+        let secrets = try await offloaded { [coder = self.coder] in try PublishedTable.secrets(for: table, coder: coder)
+        }
         for var secret in secrets.reversed() {
             if let old = world.get(CoreV1.Secret.self, ObjectKey(secret.metadata)) {
                 guard old.data != secret.data else { continue }

@@ -10,11 +10,25 @@ enum GatewayKind: String, CaseIterable, Sendable {
     case httpRoute = "HTTPRoute"
     case grpcRoute = "GRPCRoute"
     case tlsRoute = "TLSRoute"
+    case tcpRoute = "TCPRoute"
+    case udpRoute = "UDPRoute"
+    case listenerSet = "ListenerSet"
+    case backendTLSPolicy = "BackendTLSPolicy"
     case referenceGrant = "ReferenceGrant"
 
     static let group = "gateway.networking.k8s.io"
+    static let routes: [GatewayKind] = [.httpRoute, .grpcRoute, .tlsRoute, .tcpRoute, .udpRoute]
 
-    var plural: String { self.rawValue.lowercased() + (self == .gatewayClass ? "es" : "s") }
+    var plural: String {
+        switch self {
+        case .gatewayClass: "gatewayclasses"
+        case .backendTLSPolicy: "backendtlspolicies"
+        default: self.rawValue.lowercased() + "s"
+        }
+    }
+
+    /// True for the routes of requests, as opposed to those of connections and datagrams.
+    var isHTTP: Bool { self == .httpRoute || self == .grpcRoute }
 }
 
 /// An object of the Gateway API. The user installs its CRDs, in any release, so no field can be assumed to exist.
@@ -30,10 +44,27 @@ struct GatewayDocument: Sendable {
 
     var key: ObjectKey { ObjectKey(self.metadata) }
     var spec: DocumentField { DocumentField(value: self.json["spec"], path: "spec") }
+
+    /// The object as events refer to it.
+    var reference: CoreV1.ObjectReference {
+        CoreV1.ObjectReference {
+            ($0.apiVersion, $0.kind) = (self.json["apiVersion"]?.string ?? "", self.kind.rawValue)
+            ($0.namespace, $0.name, $0.uid) = (self.key.namespace, self.key.name, self.metadata.uid)
+        }
+    }
+
+    /// True if the status has a true condition of this type.
+    func isTrue(_ type: String) -> Bool {
+        self.json["status"]?["conditions"]?.array?.contains { $0["type"]?.string == type && $0["status"] == "True" }
+            == true
+    }
 }
 
 /// A field of a document, present or not, with its path for messages.
 struct DocumentField: Sendable {
+    /// The size limit of a selector, which must be cheap because it is matched for every route.
+    private static let selectorBytesMax = 4096
+
     let value: JSONValue?
     let path: String
 
@@ -45,6 +76,35 @@ struct DocumentField: Sendable {
 
     var elements: [DocumentField] {
         (self.value?.array ?? []).enumerated().map { DocumentField(value: $1, path: "\(self.path)[\($0)]") }
+    }
+
+    /// The members of a map of strings.
+    var strings: [String: String] {
+        Dictionary((self.value?.object?.members ?? []).map { ($0.key, $0.value.string ?? "") }) { first, _ in first }
+    }
+
+    /// The namespaces that `from` and `selector` choose; nil for that of the document.
+    func namespaces(default standard: String) throws(FieldProblem) -> LabelSelector? {
+        switch self["from"].string ?? standard {
+        case "Same": return nil
+        case "All": return .everything
+        case "Selector":
+            let json = self["selector"].value?.encoded
+            guard json?.count ?? 0 <= Self.selectorBytesMax else {
+                throw .unsupported(self["selector"].path, "must have \(Self.selectorBytesMax) bytes at most")
+            }
+            return (try? LabelSelector(json.flatMap { try? MetaV1.LabelSelector(json: $0) })) ?? .nothing
+        default: return .nothing
+        }
+    }
+
+    /// The text, as a regular expression.
+    func pattern() throws(FieldProblem) -> RoutingPattern {
+        let pattern = try RoutingPattern(self.string ?? "", at: self.path)
+        guard !pattern.isAmbiguous else {
+            throw .unsupported(self.path, "can backtrack without end; avoid a repetition within a repetition")
+        }
+        return pattern
     }
 
     /// The elements of a list that must not be longer than the Gateway API's own CRDs allow.
@@ -104,10 +164,13 @@ struct GatewayDocuments: Sendable {
     /// The most entries that a ReferenceGrant has in `from` and in `to`.
     private static let grantEntriesMax = 16
 
+    /// True if the CRDs are of release 1.5 or later. Earlier ones drop or refuse some fields of statuses.
+    let hasListenerSets: Bool
     private let byKind: [GatewayKind: [GatewayDocument]]
     private var grants: Set<Grant> = []
 
-    init(_ documents: [GatewayDocument]) {
+    init(_ documents: [GatewayDocument], hasListenerSets: Bool = true) {
+        self.hasListenerSets = hasListenerSets
         self.byKind = Dictionary(grouping: documents.sorted { $0.metadata.precedes($1.metadata) }, by: \.kind)
         for grant in self[.referenceGrant] {
             let sources = grant.spec["from"].elements.prefix(Self.grantEntriesMax)
@@ -130,7 +193,7 @@ struct GatewayDocuments: Sendable {
     /// The documents of a kind, oldest first.
     subscript(kind: GatewayKind) -> [GatewayDocument] { self.byKind[kind] ?? [] }
 
-    /// The Secret or Service that a reference names, which a ReferenceGrant must allow if it is another namespace's.
+    /// The core object that a reference names, which a ReferenceGrant must allow if it is another namespace's.
     func resolve(
         _ reference: DocumentField,
         to kind: (name: String, reasonIfOther: String),

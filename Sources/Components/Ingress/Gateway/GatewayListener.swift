@@ -3,18 +3,30 @@ internal import KubernetesAPI
 internal import KubernetesClient
 internal import Wire
 
-/// A listener of a Gateway, and the state of its conditions.
+/// A listener of a Gateway or a ListenerSet, and the state of its conditions.
 struct GatewayListener {
+    /// The first thing that a client sends. The listeners of one port must agree on it.
+    enum Transport { case http, tls, tcp, udp }
+
     /// The table bytes charged for a listener, which may open a port. `certificateBytes` is added per certificate.
     private static let bytes = 10_000
     private static let certificateBytes = 1200
     private static let certificatesMax = 64
-    /// The size limit of a selector, which must be cheap because it is matched for every route.
-    private static let selectorBytesMax = 4096
 
     let field: DocumentField
     let gateway: ObjectKey
     let port: Int
+    /// The Gateway or ListenerSet that declares it.
+    let owner: (kind: GatewayKind, key: ObjectKey)
+    private(set) var transport = Transport.http
+    /// False if its Gateway has an address of its own, at which hosts have no owners.
+    private(set) var isShared = false
+    /// The reason why the Gateway's Service does not carry it yet.
+    var delay: FieldProblem?
+    /// The rule of the oldest route, which gets all traffic of a TCP or UDP listener.
+    var forwarding: RoutingRule?
+    /// The CAs of the certificates that clients must have, and their key in the table.
+    private(set) var clients: (bundle: AuthorityBundle, key: String?)?
     private(set) var host = HostPattern.any
     private(set) var kinds: [GatewayKind] = []
     private(set) var keyPairs: [(secret: ObjectKey, pem: String)] = []
@@ -25,55 +37,97 @@ struct GatewayListener {
     var attachedRoutes = 0
     /// The Secrets that the listener is allowed to refer to, each with the referring field.
     private(set) var secrets: [(key: ObjectKey, field: String)] = []
-    /// The namespaces whose routes may attach; nil for the Gateway's own.
+    /// The namespaces whose routes may attach; nil for the owner's.
     private var namespaces: LabelSelector?
 
     var name: String { self.field["name"].string ?? "" }
-    var isTLS: Bool { self.field["protocol"].string != "HTTP" }
+    var isTLS: Bool { self.transport == .tls }
+    /// The name of its port in the Gateway's Service.
+    var portName: String { "\(self.transport == .udp ? "udp" : "tcp")-\(self.port)" }
+    var needsService: Bool { self.isAccepted && (!self.isShared || self.transport == .udp) }
+    var scopes: [RoutingScope] {
+        [RoutingScope(namespace: self.owner.key.namespace), RoutingScope(gateway: self.gateway)]
+    }
+    var isHTTP: Bool { self.transport == .http || self.terminates }
     var isAccepted: Bool { self.refusal == nil && self.conflict == nil }
-    /// True if it is served.
-    var isProgrammed: Bool { self.isAccepted && !self.kinds.isEmpty && self.terminates != self.keyPairs.isEmpty }
+    /// True if it is served, as soon as it has no `delay`.
+    var isValid: Bool { self.isAccepted && !self.kinds.isEmpty && self.terminates != self.keyPairs.isEmpty }
     private var terminates: Bool { self.field["protocol"].string == "HTTPS" }
 
     /// The listener's size in the table, without its key pairs.
     var size: (rules: Int, bytes: Int) { (0, Self.bytes + self.secrets.count * Self.certificateBytes) }
-    var claim: HostClaim { HostClaim(host: self.host, namespace: self.gateway.namespace) }
+    var claim: HostClaim { HostClaim(host: self.host, namespace: self.owner.key.namespace) }
 
     init(
         _ field: DocumentField,
-        of gateway: GatewayDocument,
+        of owner: GatewayDocument,
+        gateway: GatewayDocument,
         in documents: GatewayDocuments,
-        ports: IngressPorts,
-        services: ServiceDirectory
+        world: World
     ) {
-        (self.field, self.gateway) = (field, gateway.key)
+        (self.field, self.gateway, self.owner) = (field, gateway.key, (owner.kind, owner.key))
         self.port = field["port"].number ?? 0
         do throws(FieldProblem) {
             try self.readKinds()
-            self.host = try field["hostname"].host()
-            try self.readNamespaces()
-            if let conflict = services.conflict(onPort: self.port, at: field["port"].path) { throw conflict }
-            try self.checkPort(ports)
-            if self.terminates { try self.readCertificates(of: gateway, in: documents) }
+            _ = try field["port"].number(in: 1...65_535)
+            if [.http, .tls].contains(self.transport) { self.host = try field["hostname"].host() }
+            self.namespaces = try field["allowedRoutes"]["namespaces"].namespaces(default: "Same")
+            guard self.terminates else { return }
+            if let references = try self.clientAuthorities(of: gateway) {
+                self.clients = (AuthorityBundle(references, of: gateway, in: documents, world: world), nil)
+            }
+            try self.readCertificates(of: owner, in: documents)
         } catch {
             self.refusal = error
+        }
+    }
+
+    /// Puts the listener at the nodes' addresses, where others may have its port.
+    /// - Parameter taken: the proxies' ports that belong to Gateways with their own addresses.
+    mutating func share(_ ports: IngressPorts, services: ServiceDirectory, taken: Set<Int>) {
+        self.isShared = true
+        guard self.refusal == nil else { return }
+        let (port, path) = (self.port, self.field["port"].path)
+        let advice = "`addresses: [{type: IPAddress}]` gives the Gateway an address of its own"
+        if self.transport == .udp {
+            // At the nodes' addresses the load balancer checks the port. Any other would have another address.
+            guard ports.gatewayAddresses != .clusterIPs else { return }
+            self.refusal = FieldProblem("PortUnavailable", at: path, "UDP is not served at the nodes; \(advice)")
+        } else if let conflict = services.conflict(onPort: port, at: path) {
+            self.refusal = conflict
+        } else if taken.contains(port)
+            || (ports.reserved + [GatewayService.usualProxyPorts]).contains(where: { $0 ~= port })
+        {
+            self.refusal = FieldProblem(
+                "PortUnavailable",
+                at: path,
+                "the nodes need port \(port) themselves; \(advice)"
+            )
+        } else if port == ports.http && self.transport != .http || port == ports.https && !self.isTLS {
+            let text = "port \(port) is that of Ingresses \(port == ports.http ? "without" : "with") TLS; \(advice)"
+            self.conflict = FieldProblem("ProtocolConflict", at: path, text)
         }
     }
 
     /// Reserves the listener's host, table space and key pairs, or records why it cannot have them.
     mutating func admit(to builder: inout TableBuilder) {
         guard self.refusal == nil else { return }
-        let namespace = self.gateway.namespace
+        let namespace = self.owner.key.namespace
         do throws(FieldProblem) {
+            defer { self.badReference = self.badReference ?? self.clients?.bundle.badReference }
             try builder.reserve(bytes: self.size.bytes, for: namespace, at: self.field.path)
+            let key = try self.clients?.bundle.admit(to: &builder)
+            self.clients?.key = key
         } catch {
             return self.refusal = error
         }
-        if var problem = builder.owners.problem(
-            with: self.claim,
-            through: self.gateway,
-            at: self.field["hostname"].path
-        ) {
+        if self.isShared,
+            var problem = builder.owners.problem(
+                with: self.claim,
+                through: self.gateway,
+                at: self.field["hostname"].path
+            )
+        {
             if problem.reason == FieldProblem.hostConflict { problem.reason = "HostnameConflict" }
             self.conflict = problem
         }
@@ -86,29 +140,16 @@ struct GatewayListener {
         }
     }
 
-    private mutating func readNamespaces() throws(FieldProblem) {
-        let namespaces = self.field["allowedRoutes"]["namespaces"]
-        switch namespaces["from"].string ?? "Same" {
-        case "Same": break
-        case "All": self.namespaces = .everything
-        case "Selector":
-            let json = namespaces["selector"].value?.encoded
-            guard json?.count ?? 0 <= Self.selectorBytesMax else {
-                throw .unsupported(namespaces["selector"].path, "must have \(Self.selectorBytesMax) bytes at most")
-            }
-            let selector = json.flatMap { try? MetaV1.LabelSelector(json: $0) }
-            self.namespaces = (try? LabelSelector(selector)) ?? .nothing
-        default: self.namespaces = .nothing
-        }
-    }
-
     private mutating func readKinds() throws(FieldProblem) {
         let (scheme, mode) = (self.field["protocol"], self.field["tls"]["mode"])
         switch (scheme.string, mode.string ?? "Terminate") {
-        case ("HTTP", _), ("HTTPS", "Terminate"): self.kinds = [.httpRoute, .grpcRoute]
-        case ("TLS", "Passthrough"): self.kinds = [.tlsRoute]
+        case ("HTTP", _): self.kinds = [.httpRoute, .grpcRoute]
+        case ("HTTPS", "Terminate"): (self.transport, self.kinds) = (.tls, [.httpRoute, .grpcRoute])
+        case ("TLS", "Passthrough"): (self.transport, self.kinds) = (.tls, [.tlsRoute])
+        case ("TCP", _): (self.transport, self.kinds) = (.tcp, [.tcpRoute])
+        case ("UDP", _): (self.transport, self.kinds) = (.udp, [.udpRoute])
         case ("HTTPS", _), ("TLS", _): throw .unsupported(mode.path, "must be Terminate for HTTPS, Passthrough for TLS")
-        default: throw FieldProblem("UnsupportedProtocol", at: scheme.path, "must be HTTP, HTTPS or TLS")
+        default: throw FieldProblem("UnsupportedProtocol", at: scheme.path, "must be HTTP, HTTPS, TLS, TCP or UDP")
         }
         let named = self.field["allowedRoutes"]["kinds"].elements
         guard !named.isEmpty else { return }
@@ -121,30 +162,28 @@ struct GatewayListener {
         self.kinds = self.kinds.filter { kind in named.contains { names($0, kind) } }
     }
 
-    private mutating func checkPort(_ ports: IngressPorts) throws(FieldProblem) {
-        let path = self.field["port"].path
-        guard (1...65_535).contains(self.port), !ports.reserved.contains(where: { $0.contains(self.port) }) else {
-            throw FieldProblem("PortUnavailable", at: path, "the nodes need port \(self.port) themselves")
+    /// Returns the `caCertificateRefs` for the listener's port; nil if clients need no certificate.
+    private func clientAuthorities(of gateway: GatewayDocument) throws(FieldProblem) -> DocumentField? {
+        let (frontend, former) = (gateway.spec["tls"]["frontend"], self.field["tls"]["frontendValidation"])
+        guard !former.exists else { throw .unsupported(former.path, "has been replaced by \(frontend.path)") }
+        let own = try frontend["perPort"].elements(atMost: 64).first { $0["port"].number == self.port }
+        let validation = (own?["tls"] ?? frontend["default"])["validation"]
+        guard validation["mode"].string ?? "AllowValidOnly" == "AllowValidOnly" else {
+            throw .unsupported(validation["mode"].path, "must be AllowValidOnly")
         }
-        guard self.port == (self.isTLS ? ports.http : ports.https) else { return }
-        let text = "port \(self.port) is that of Ingresses \(self.isTLS ? "without" : "with") TLS"
-        self.conflict = FieldProblem("ProtocolConflict", at: path, text)
+        return validation.exists ? validation["caCertificateRefs"] : nil
     }
 
-    private mutating func readCertificates(
-        of gateway: GatewayDocument,
-        in documents: GatewayDocuments
-    ) throws(FieldProblem) {
-        for field in [gateway.spec["tls"]["frontend"], self.field["tls"]["frontendValidation"]] where field.exists {
-            throw .unsupported(field.path, "client certificates are not supported")
-        }
+    private mutating func readCertificates(of owner: GatewayDocument, in documents: GatewayDocuments)
+        throws(FieldProblem)
+    {
         let references = self.field["tls"]["certificateRefs"]
         if references.elements.isEmpty {
             self.badReference = FieldProblem("InvalidCertificateRef", at: references.path, "is needed")
         }
         for reference in try references.elements(atMost: Self.certificatesMax) {
             do throws(FieldProblem) {
-                let key = try documents.resolve(reference, to: ("Secret", "InvalidCertificateRef"), from: gateway)
+                let key = try documents.resolve(reference, to: ("Secret", "InvalidCertificateRef"), from: owner)
                 self.secrets.append((key, reference.path))
             } catch {
                 self.badReference = self.badReference ?? error
@@ -152,11 +191,13 @@ struct GatewayListener {
         }
     }
 
-    /// The conflict with another listener, if requests could not be told apart. All Gateways share the nodes' ports.
+    /// The conflict with another listener at the same address, if their traffic could not be told apart.
     func conflict(with other: GatewayListener) -> FieldProblem? {
-        guard other.port == self.port, other.isTLS != self.isTLS || other.host == self.host else { return nil }
-        let rival = "the listener \(other.name) of the Gateway \(other.gateway)"
-        return other.isTLS == self.isTLS
+        guard other.port == self.port, (other.transport == .udp) == (self.transport == .udp),
+            other.transport != self.transport || other.host == self.host
+        else { return nil }
+        let rival = "the listener \(other.name) of the \(other.owner.kind.rawValue) \(other.owner.key)"
+        return other.transport == self.transport
             ? FieldProblem(
                 "HostnameConflict",
                 at: self.field["hostname"].path,
@@ -169,12 +210,14 @@ struct GatewayListener {
     /// - Parameter labels: those of the route's namespace.
     func allows(_ route: GatewayDocument, labels: [String: String]) -> Bool {
         self.kinds.contains(route.kind)
-            && self.namespaces?.matches(labels) ?? (route.metadata.namespace == self.gateway.namespace)
+            && self.namespaces?.matches(labels) ?? (route.metadata.namespace == self.owner.key.namespace)
     }
 
-    /// Its entry in the Gateway's status.
+    /// Its entry in its owner's status.
     func status(replacing old: JSONValue?, by writer: ConditionWriter) -> JSONValue {
         let cause = self.refusal ?? self.conflict ?? self.badReference
+        // Only a ListenerSet's entries have a conflict as the reason for not being programmed.
+        let reason = (self.owner.kind == .listenerSet ? self.conflict?.reason : nil) ?? "Invalid"
         let verdicts: [ConditionWriter.Verdict] = [
             .of("Accepted", unless: self.refusal ?? self.conflict),
             .init(
@@ -184,9 +227,9 @@ struct GatewayListener {
                 message: self.conflict?.message ?? ""
             ),
             .of("ResolvedRefs", unless: self.badReference),
-            self.isProgrammed
-                ? .of("Programmed", unless: nil)
-                : .init(type: "Programmed", isTrue: false, reason: "Invalid", message: cause?.message ?? ""),
+            self.isValid
+                ? .of("Programmed", unless: self.delay)
+                : .init(type: "Programmed", isTrue: false, reason: reason, message: cause?.message ?? ""),
         ]
         let kinds = self.kinds.map { ["group": .string(GatewayKind.group), "kind": .string($0.rawValue)] as JSONValue }
         return [

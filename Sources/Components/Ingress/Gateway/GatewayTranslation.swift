@@ -14,356 +14,277 @@ struct GatewayTranslation {
         var warnings: [FieldProblem]
     }
 
-    /// A parent reference to one of our Gateways, and the places to which it attaches its route.
-    private typealias Attachment = (reference: DocumentField, parent: Parent, places: Result<[Place], FieldProblem>)
-    /// A listener to which a route attaches, with the hosts that the two have in common.
-    private typealias Place = (listener: Int, hosts: [HostPattern])
-
-    /// A Gateway of one of our classes.
-    private struct Parent {
+    /// A Gateway of one of our classes, or a ListenerSet that names one.
+    struct Parent {
         var document: GatewayDocument
+        var gateway: ObjectKey
         /// The reason why it is not accepted, whatever its listeners are.
         var refusal: FieldProblem?
-        /// The Gateway's range in `listeners`.
+        /// Its range in `listeners`.
         var listeners: Range<Int>
     }
 
-    /// The limits of the Gateway API's own CRDs.
+    /// A Gateway with its ListenerSets, which have one address.
+    struct Site {
+        var gateway: Parent
+        /// The ListenerSets, oldest first.
+        var sets: [Parent]
+        var service: GatewayService
+        /// The range of all their listeners in `listeners`.
+        var listeners: Range<Int>
+
+        var parents: [Parent] { [self.gateway] + self.sets }
+    }
+
+    /// The limit of the Gateway API's own CRDs.
     private static let listenersMax = 64
-    private static let parentsMax = 32
-    private static let hostnamesMax = 16
 
     /// The objects whose status is to change.
-    private(set) var statuses: [Update] = []
-    private let documents: GatewayDocuments
-    private let now: Instant
+    var statuses: [Update] = []
+    /// The Services and EndpointSlices that are to exist.
+    private(set) var objects: [GatewayService.Objects] = []
+    let documents: GatewayDocuments
+    let now: Instant
     /// The labels of all namespaces.
-    private let labels: [String: [String: String]]
-    private var parents: [ObjectKey: Parent] = [:]
-    private var listeners: [GatewayListener] = []
-    private var rules: [(listener: Int, kind: GatewayKind, rule: RouteReader.Rule)] = []
-
-    private var routes: [GatewayDocument] { [.httpRoute, .grpcRoute, .tlsRoute].flatMap { self.documents[$0] } }
+    let labels: [String: [String: String]]
+    private(set) var backends: RouteReader.Backends
+    private(set) var parents: [GatewayKind: [ObjectKey: Parent]] = [:]
+    var listeners: [GatewayListener] = []
+    /// The rules of the attached routes, by the indices of their listeners, the oldest route's first.
+    var rules: [(listener: Int, rule: RouteReader.Rule)] = []
+    /// The Gateways that lead to each Service that has a BackendTLSPolicy.
+    var ancestors: [ObjectKey: Set<ObjectKey>] = [:]
     /// Our Gateways, oldest first.
-    private var gateways: [Parent] { self.documents[.gateway].compactMap { self.parents[$0.key] } }
+    private var sites: [Site] = []
+    /// For each listener that HAProxy serves: its port in the table, and the hostnames of its Gateway at that port.
+    private var placements: [Int: (port: Int, hosts: Set<HostPattern>)] = [:]
 
     init(_ documents: GatewayDocuments, world: World, ports: IngressPorts, services: ServiceDirectory, now: Instant) {
         (self.documents, self.now) = (documents, now)
         let namespaces = world.list(CoreV1.Namespace.self).map { ($0.metadata.name, $0.metadata.labels) }
         self.labels = Dictionary(namespaces) { first, _ in first }
-        let classes = self.acceptClasses()
+        self.backends = .init(
+            tcp: services,
+            udp: UDPBackends(documents[.udpRoute].isEmpty ? World() : world),
+            policies: BackendTLSPolicies(documents, world: world)
+        )
+        let classes = self.acceptClasses(features: GatewayFeatures.names(with: ports.gatewayAddresses))
+        let sets = Dictionary(grouping: documents[.listenerSet]) { set in
+            Self.target(of: set.spec["parentRef"], in: set).flatMap { $0.kind == .gateway ? $0.key : nil }
+        }
         for gateway in documents[.gateway] {
             guard let isAccepted = classes[gateway.spec["gatewayClassName"].string ?? ""] else { continue }
-            let refusal = Self.refusal(of: gateway, isClassAccepted: isAccepted)
-            let start = self.listeners.count
-            for field in gateway.spec["listeners"].elements.prefix(Self.listenersMax) {
-                var listener = GatewayListener(field, of: gateway, in: documents, ports: ports, services: services)
-                listener.refusal = listener.refusal ?? refusal
-                self.listeners.append(listener)
+            let service = GatewayService(for: gateway, supply: ports.gatewayAddresses, world: world)
+            let refusal =
+                isAccepted
+                ? service.refusal ?? Self.refusal(ofParameters: gateway.spec["infrastructure"]["parametersRef"])
+                : FieldProblem("Invalid", at: "spec.gatewayClassName", "the class is not accepted")
+            let parent = self.read(gateway, of: gateway, refusal: refusal, world: world)
+            let own = (sets[gateway.key] ?? []).map {
+                self.read($0, of: gateway, refusal: self.refusal(of: $0, by: parent), world: world)
             }
-            self.parents[gateway.key] = Parent(
-                document: gateway,
-                refusal: refusal,
-                listeners: start..<self.listeners.count
-            )
+            let all = parent.listeners.lowerBound..<self.listeners.count
+            self.sites.append(Site(gateway: parent, sets: own, service: service, listeners: all))
         }
+        self.chooseAddresses(ports, services: services)
     }
 
-    /// Adds the hosts, the Secrets and the room that the listeners and the routes need.
+    /// Adds the hosts, the Secrets and the room that the listeners, the routes and the policies need.
     func ask(_ demand: inout TableDemand) {
-        for parent in self.gateways {
+        for parent in self.sites.flatMap(\.parents) {
             let metadata = parent.document.metadata
             let (sharing, since) = (HostRequest.Sharing(metadata), metadata.creationTimestamp.seconds)
             for listener in self.listeners[parent.listeners] where listener.refusal == nil {
-                demand.hosts.append(
-                    .init(claim: listener.claim, gateway: listener.gateway, sharing: sharing, since: since)
-                )
-                demand.add(listener.size, for: metadata.namespace)
-                demand.keyPairs[metadata.namespace, default: []].formUnion(listener.secrets.map(\.key))
-            }
-        }
-        for route in self.routes {
-            let (namespace, sharing) = (route.metadata.namespace, HostRequest.Sharing(route.metadata))
-            let attachments = self.attachments(of: route)
-            for (_, parent, places) in attachments {
-                // A route that takes its listener's hostname must not get it before the Gateway does.
-                let since = max(
-                    route.metadata.creationTimestamp.seconds,
-                    parent.document.metadata.creationTimestamp.seconds
-                )
-                var seen: Set<HostPattern> = []
-                for host in ((try? places.get()) ?? []).flatMap(\.hosts) where seen.insert(host).inserted {
-                    let claim = HostClaim(host: host, namespace: namespace)
+                if listener.isShared {
                     demand.hosts.append(
-                        .init(claim: claim, gateway: parent.document.key, sharing: sharing, since: since)
+                        .init(claim: listener.claim, gateway: listener.gateway, sharing: sharing, since: since)
                     )
                 }
+                demand.add(listener.size, for: metadata.namespace)
+                demand.keyPairs[metadata.namespace, default: []].formUnion(listener.secrets.map(\.key))
+                listener.clients?.bundle.ask(&demand)
             }
-            if !attachments.isEmpty { demand.add(Self.size(of: route, with: attachments), for: namespace) }
         }
+        for policy in self.backends.policies.all { policy.authorities?.ask(&demand) }
+        self.askForRoutes(&demand)
     }
 
     /// Adds the listeners and routes to the table.
-    /// - Parameter addresses: the addresses at which clients reach the Gateways.
-    mutating func add(to builder: inout TableBuilder, addresses: [String]) {
+    /// - Parameters:
+    ///   - addresses: the addresses of the Gateways that have none of their own.
+    ///   - nodes: the ready nodes that serve ingress.
+    mutating func add(to builder: inout TableBuilder, addresses: [String], nodes: [CoreV1.Node]) {
         for index in self.listeners.indices { self.listeners[index].admit(to: &builder) }
-        self.findConflicts()
+        self.backends.policies.admit(to: &builder)
+        var shared = ListenerConflicts()
+        for site in self.sites {
+            var own = ListenerConflicts()
+            if site.service.hasOwnAddress { self.mark(site, against: &own) } else { self.mark(site, against: &shared) }
+            self.place(site)
+        }
         for route in self.routes { self.attach(route, builder: &builder) }
         self.program(&builder)
-        for parent in self.gateways { self.report(parent, addresses: addresses) }
-    }
-
-    private func writer(for document: GatewayDocument) -> ConditionWriter {
-        ConditionWriter(generation: document.metadata.generation, now: self.now)
-    }
-
-    /// Sets fields of an object's status; the others stay.
-    private mutating func set(
-        _ fields: [String: JSONValue],
-        of document: GatewayDocument,
-        problems: [FieldProblem] = []
-    ) {
-        let old = document.json["status"]?.object ?? JSONObject()
-        var status = old
-        for (name, value) in fields.sorted(by: { $0.key < $1.key }) { status[name] = value }
-        guard status != old else { return }
-        let reasons = [FieldProblem.hostConflict, "HostnameConflict", FieldProblem.shareExceeded]
-        let sharing = [HostRequest.Sharing(document.metadata).problem].compactMap(\.self)
-        let warnings = sharing + problems.filter { reasons.contains($0.reason) }
-        self.statuses.append(Update(document: document, status: .object(status), warnings: warnings))
-    }
-
-    /// - Returns: our classes by name, each true if it is accepted.
-    private mutating func acceptClasses() -> [String: Bool] {
-        var classes: [String: Bool] = [:]
-        for own in self.documents[.gatewayClass] where own.spec["controllerName"].string == IngressNames.controller {
-            let problem = Self.refusal(ofParameters: own.spec["parametersRef"])
-            let old = own.json["status"]?["conditions"]
-            let conditions = self.writer(for: own).conditions([.of("Accepted", unless: problem)], replacing: old)
-            self.set(["conditions": conditions], of: own)
-            classes[own.metadata.name] = problem == nil
+        for site in self.sites {
+            self.report(site, sharedAddresses: addresses, hasNodes: !nodes.isEmpty)
+            // A deletion in the foreground waits until the Service is gone.
+            guard site.gateway.document.metadata.deletionTimestamp == nil else { continue }
+            let carried = self.listeners[site.listeners].filter(\.needsService)
+            if let objects = site.service.objects(for: carried, nodes: nodes, backends: self.backends.udp) {
+                self.objects.append(objects)
+            }
         }
-        return classes
+        for policy in self.backends.policies.all { self.report(policy) }
     }
 
-    private static func refusal(ofParameters field: DocumentField) -> FieldProblem? {
-        field.exists ? FieldProblem("InvalidParameters", at: field.path, "this controller takes none") : nil
-    }
-
-    private static func refusal(of gateway: GatewayDocument, isClassAccepted: Bool) -> FieldProblem? {
-        var refusal = Self.refusal(ofParameters: gateway.spec["infrastructure"]["parametersRef"])
-        if !gateway.spec["addresses"].elements.isEmpty {
-            refusal = FieldProblem(
-                "UnsupportedAddress",
-                at: "spec.addresses",
-                "a Gateway has the addresses of the nodes"
-            )
+    /// Keeps requests that match no route of their listener from a wider listener of the same Gateway. These rules must
+    /// be the last of the table, since an Ingress may have the same host.
+    func isolateListeners(in table: inout RoutingTable) {
+        for (index, placement) in self.placements.sorted(by: { $0.key < $1.key }) {
+            let listener = self.listeners[index]
+            guard listener.host != .any, (listener.host.wildcards + [.any]).contains(where: placement.hosts.contains)
+            else { continue }
+            self.add(Self.rejection(by: listener), ofListener: index, to: &table)
         }
-        if !isClassAccepted {
-            refusal = FieldProblem("Invalid", at: "spec.gatewayClassName", "the class is not accepted")
-        }
-        return refusal
     }
 
-    /// Marks conflicting listeners. An older Gateway keeps its listener; within one Gateway, all rivals conflict.
-    private mutating func findConflicts() {
-        var accepted: [Int: [HostPattern: GatewayListener]] = [:]
-        var first: [Int: GatewayListener] = [:]
-        for parent in self.gateways {
+    /// The Gateway or ListenerSet that a parent reference names.
+    static func target(of reference: DocumentField, in source: GatewayDocument) -> (kind: GatewayKind, key: ObjectKey)?
+    {
+        guard reference["group"].string ?? GatewayKind.group == GatewayKind.group,
+            let kind = GatewayKind(rawValue: reference["kind"].string ?? "Gateway")
+        else { return nil }
+        let namespace = reference["namespace"].string ?? source.metadata.namespace
+        return (kind, ObjectKey(namespace: namespace, name: reference["name"].string ?? ""))
+    }
+
+    private mutating func read(
+        _ document: GatewayDocument,
+        of gateway: GatewayDocument,
+        refusal: FieldProblem?,
+        world: World
+    ) -> Parent {
+        let start = self.listeners.count
+        // A ListenerSet that is not allowed learns nothing about the Gateway.
+        let count = document.kind == .listenerSet && refusal != nil ? 0 : Self.listenersMax
+        for field in document.spec["listeners"].elements.prefix(count) {
+            var listener = GatewayListener(field, of: document, gateway: gateway, in: self.documents, world: world)
+            listener.refusal = listener.refusal ?? refusal
+            self.listeners.append(listener)
+        }
+        let range = start..<self.listeners.count
+        let parent = Parent(document: document, gateway: gateway.key, refusal: refusal, listeners: range)
+        self.parents[document.kind, default: [:]][document.key] = parent
+        return parent
+    }
+
+    private func refusal(of set: GatewayDocument, by gateway: Parent) -> FieldProblem? {
+        let (field, namespace) = (gateway.document.spec["allowedListeners"]["namespaces"], set.key.namespace)
+        do throws(FieldProblem) {
+            let isSelected = try field.namespaces(default: "None")?.matches(self.labels[namespace] ?? [:])
+            guard isSelected ?? (namespace == gateway.gateway.namespace) else {
+                throw .unsupported(field.path, "does not include the namespace \(namespace)")
+            }
+        } catch {
+            return FieldProblem("NotAllowed", at: "spec.parentRef", "the Gateway's \(error.message)")
+        }
+        return gateway.refusal.map { _ in FieldProblem("ParentNotAccepted", at: "spec.parentRef", "see its conditions")
+        }
+    }
+
+    /// Gives its own address to each new Gateway that cannot be merged with those at the nodes' addresses.
+    private mutating func chooseAddresses(_ ports: IngressPorts, services: ServiceDirectory) {
+        var taken: Set = [ports.http, ports.https]
+        for index in self.sites.indices { self.sites[index].service.claimPorts(besides: &taken) }
+        taken.subtract([ports.http, ports.https])
+        var shared = ListenerConflicts()
+        for isSettled in [true, false] {
+            for (index, site) in self.sites.enumerated()
+            where site.service.isSettled == isSettled && !site.service.hasOwnAddress {
+                let mustMove = self.listeners[site.gateway.listeners].contains { listener in
+                    let needsBalancer = listener.transport == .udp && ports.gatewayAddresses != .clusterIPs
+                    return listener.isAccepted && (needsBalancer || shared.conflict(of: listener) != nil)
+                }
+                guard isSettled || !mustMove else {
+                    self.sites[index].service.hasOwnAddress = true
+                    continue
+                }
+                for own in site.listeners { self.listeners[own].share(ports, services: services, taken: taken) }
+                shared.add(self.listeners[site.listeners])
+            }
+        }
+    }
+
+    /// Marks conflicting listeners. An earlier parent keeps its listener; within one parent, all rivals conflict.
+    private mutating func mark(_ site: Site, against earlier: inout ListenerConflicts) {
+        var ports: Set<String> = []
+        for parent in site.parents {
             let own = parent.listeners.filter { self.listeners[$0].isAccepted }
             for index in own {
                 let listener = self.listeners[index]
-                // The accepted listeners of a port have one protocol, so that the first stands for all.
-                let older = [accepted[listener.port]?[listener.host], first[listener.port]].compactMap(\.self)
-                let rivals = older + own.filter { $0 != index }.map { self.listeners[$0] }
-                self.listeners[index].conflict = rivals.lazy.compactMap(listener.conflict).first
+                let rivals = own.filter { $0 != index }.map { self.listeners[$0] }
+                self.listeners[index].conflict =
+                    earlier.conflict(of: listener) ?? rivals.lazy.compactMap(listener.conflict).first
+                if ports.count < GatewayService.portsMax { ports.insert(listener.portName) }
+                guard !ports.contains(listener.portName) else { continue }
+                let text = "the Gateway has \(ports.count) other ports, which is the limit"
+                self.listeners[index].refusal = FieldProblem("PortUnavailable", at: listener.field["port"].path, text)
             }
-            for listener in self.listeners[parent.listeners] where listener.isAccepted {
-                accepted[listener.port, default: [:]][listener.host] = listener
-                first[listener.port] = first[listener.port] ?? listener
-            }
+            earlier.add(self.listeners[parent.listeners])
         }
     }
 
-    private mutating func attach(_ route: GatewayDocument, builder: inout TableBuilder) {
-        let controller = JSONValue.string(IngressNames.controller)
-        let old = route.json["status"]?["parents"]?.array ?? []
-        let attachments = self.attachments(of: route)
-        var reader = RouteReader(route, in: self.documents, services: builder.services)
-        var (fault, isRead): (FieldProblem?, Bool) = (nil, false)
-        do throws(FieldProblem) {
-            if !attachments.isEmpty {
-                try builder.reserve(Self.size(of: route, with: attachments), for: route.metadata.namespace)
-                // It is read even if it cannot attach: ResolvedRefs does not depend on that.
-                isRead = true
-                _ = try reader.rules(at: RouteReader.Origin())
-            }
-        } catch {
-            fault = error
+    /// Finds the ports in the table for the accepted listeners of a Gateway.
+    private mutating func place(_ site: Site) {
+        let accepted = site.listeners.filter { self.listeners[$0].isAccepted }
+        let hosts = Dictionary(grouping: accepted.map { self.listeners[$0] }, by: \.portName).mapValues {
+            Set($0.map(\.host))
         }
-        var (entries, problems): ([JSONValue], [FieldProblem]) = ([], [])
-        for attachment in attachments {
-            var refusal = fault
-            do throws(FieldProblem) {
-                if fault == nil { try self.add(route, by: attachment, reader: &reader, owners: builder.owners) }
-            } catch {
-                refusal = error
-            }
-            if let refusal, !problems.contains(refusal) { problems.append(refusal) }
-            let named = attachment.reference.value ?? .null
-            let former = old.first { $0["controllerName"] == controller && $0["parentRef"] == named }
-            let conditions = self.writer(for: route).conditions(
-                [.of("Accepted", unless: refusal)] + (isRead ? [.of("ResolvedRefs", unless: reader.badReference)] : []),
-                replacing: former?["conditions"]
-            )
-            entries.append(["parentRef": named, "controllerName": controller, "conditions": conditions])
-        }
-        // Nothing is written unless our entries differ, so that two controllers do not keep reordering each other's.
-        guard old.filter({ $0["controllerName"] == controller }) != entries else { return }
-        let parents = JSONValue.array(old.filter { $0["controllerName"] != controller } + entries)
-        self.set(["parents": parents], of: route, problems: problems)
-    }
-
-    /// The references of a route to our Gateways. A listener that several of them name counts for the first.
-    private func attachments(of route: GatewayDocument) -> [Attachment] {
-        var attached: Set<Int> = []
-        return route.spec["parentRefs"].elements.prefix(Self.parentsMax).compactMap { reference in
-            guard let parent = self.parent(reference, of: route) else { return nil }
-            do throws(FieldProblem) {
-                let places = try self.places(for: route, at: reference, of: parent)
-                return (reference, parent, .success(places.filter { attached.insert($0.listener).inserted }))
-            } catch {
-                return (reference, parent, .failure(error))
-            }
-        }
-    }
-
-    private static func size(of route: GatewayDocument, with attachments: [Attachment]) -> (rules: Int, bytes: Int) {
-        let hosts = attachments.flatMap { ((try? $0.places.get()) ?? []).flatMap(\.hosts) }
-        let scope = attachments.map { RoutingScope(gateway: $0.parent.document.key).rawValue.utf8.count }.max() ?? 0
-        return RouteSize(route).total(hosts: hosts, scopeBytes: route.metadata.namespace.utf8.count + scope)
-    }
-
-    private func parent(_ reference: DocumentField, of route: GatewayDocument) -> Parent? {
-        guard reference["group"].string ?? GatewayKind.group == GatewayKind.group,
-            reference["kind"].string ?? "Gateway" == "Gateway"
-        else { return nil }
-        let namespace = reference["namespace"].string ?? route.metadata.namespace
-        return self.parents[ObjectKey(namespace: namespace, name: reference["name"].string ?? "")]
-    }
-
-    /// The listeners to which a parent reference attaches a route, each with the hosts that both have.
-    private func places(
-        for route: GatewayDocument,
-        at reference: DocumentField,
-        of parent: Parent
-    ) throws(FieldProblem) -> [Place] {
-        let named = parent.listeners.filter { index in
+        for index in accepted {
             let listener = self.listeners[index]
-            return reference["sectionName"].string ?? listener.name == listener.name
-                && reference["port"].number ?? listener.port == listener.port
-        }
-        guard !named.isEmpty else {
-            throw FieldProblem("NoMatchingParent", at: reference.path, "no listener has this sectionName and port")
-        }
-        let labels = self.labels[route.metadata.namespace] ?? [:]
-        let allowing = named.filter {
-            self.listeners[$0].isAccepted && self.listeners[$0].allows(route, labels: labels)
-        }
-        guard !allowing.isEmpty else {
-            let text = "no accepted listener allows a \(route.kind.rawValue) of this namespace"
-            throw FieldProblem("NotAllowedByListeners", at: reference.path, text)
-        }
-        var hosts: [HostPattern] = []
-        for field in try route.spec["hostnames"].elements(atMost: Self.hostnamesMax) { hosts.append(try field.host()) }
-        let places = allowing.map { index in
-            (index, (hosts.isEmpty ? [.any] : hosts).compactMap(self.listeners[index].host.intersection))
-        }.filter { !$1.isEmpty }
-        guard !places.isEmpty else {
-            throw FieldProblem("NoMatchingListenerHostname", at: "spec.hostnames", "none matches a listener's hostname")
-        }
-        return places
-    }
-
-    private mutating func add(
-        _ route: GatewayDocument,
-        by attachment: Attachment,
-        reader: inout RouteReader,
-        owners: HostOwners
-    ) throws(FieldProblem) {
-        let (namespace, gateway) = (route.metadata.namespace, attachment.parent.document.key)
-        let places = try attachment.places.get()
-        for host in places.flatMap(\.hosts) {
-            let claim = HostClaim(host: host, namespace: namespace)
-            if let problem = owners.problem(with: claim, through: gateway, at: "spec.hostnames") { throw problem }
-        }
-        for place in places {
-            let listener = self.listeners[place.listener]
-            for var rule in try reader.rules(at: .init(isTLS: listener.isTLS, port: listener.port)) {
-                rule.rule.scopes = [RoutingScope(namespace: namespace), RoutingScope(gateway: gateway)]
-                for host in place.hosts {
-                    rule.rule.host = host
-                    self.rules.append((place.listener, route.kind, rule))
-                }
-            }
-            self.listeners[place.listener].attachedRoutes += 1
+            if listener.needsService { self.listeners[index].delay = site.service.delay(of: listener) }
+            let port = listener.isShared ? listener.port : site.service.proxyPorts[listener.port]
+            if let port, listener.transport != .udp { self.placements[index] = (port, hosts[listener.portName] ?? []) }
         }
     }
 
     private func program(_ builder: inout TableBuilder) {
-        for listener in self.listeners where listener.isProgrammed {
-            builder.table.edit(port: listener.port, isTLS: listener.isTLS) { _ in }
-            let scopes = [RoutingScope(namespace: listener.gateway.namespace), RoutingScope(gateway: listener.gateway)]
+        for (index, listener) in self.listeners.enumerated() where listener.isValid {
+            guard let port = self.placements[index]?.port else { continue }
+            let rule = listener.transport == .tcp ? listener.forwarding ?? Self.rejection(by: listener) : nil
+            self.add(rule, ofListener: index, to: &builder.table)
+            let clients = listener.clients?.key.map { RoutingTable.ClientVerification(authority: $0, isRequired: true) }
             for keyPair in listener.keyPairs {
-                builder.serve(keyPair, for: listener.host, port: listener.port, scopes: scopes)
+                builder.serve(keyPair, for: listener.host, port: port, scopes: listener.scopes, clients: clients)
             }
         }
         // The sort is stable, so that among equals the older route's earlier rule stays first.
         for entry in self.rules.sorted(by: { $1.rule.precedence.lexicographicallyPrecedes($0.rule.precedence) }) {
-            let listener = self.listeners[entry.listener]
-            guard listener.isProgrammed else { continue }
-            builder.table.edit(port: listener.port, isTLS: listener.isTLS) { port in
-                let rule = entry.rule.rule
-                if entry.kind == .tlsRoute { port.passthrough.append(rule) } else { port.rules.append(rule) }
-            }
+            let (listener, host) = (self.listeners[entry.listener], entry.rule.rule.host)
+            // A host belongs to the narrowest listener that matches it.
+            guard listener.isValid, let hosts = self.placements[entry.listener]?.hosts,
+                ([host] + host.wildcards + [.any]).first(where: hosts.contains) == listener.host
+            else { continue }
+            self.add(entry.rule.rule, ofListener: entry.listener, to: &builder.table)
         }
     }
 
-    private mutating func report(_ parent: Parent, addresses: [String]) {
-        let (old, writer) = (parent.document.json["status"], self.writer(for: parent.document))
-        let listeners = self.listeners[parent.listeners]
-        let invalid = listeners.filter { !$0.isProgrammed }.map(\.name)
-        var accepted = ConditionWriter.Verdict.of("Accepted", unless: parent.refusal)
-        if parent.refusal == nil, !invalid.isEmpty {
-            accepted.isTrue = listeners.contains(where: \.isAccepted)
-            accepted.reason = "ListenersNotValid"
-            accepted.message = "spec.listeners: see the conditions of \(invalid.joined(separator: ", "))"
+    /// Opens the port of a listener, and adds a rule to it if one is given.
+    private func add(_ rule: RoutingRule?, ofListener index: Int, to table: inout RoutingTable) {
+        guard let number = self.placements[index]?.port else { return }
+        let listener = self.listeners[index]
+        table.edit(port: number, isTLS: listener.isTLS) { port in
+            port.publicNumber = listener.isShared ? nil : listener.port
+            guard let rule else { return }
+            if listener.isHTTP { port.rules.append(rule) } else { port.passthrough.append(rule) }
         }
-        var programmed = ConditionWriter.Verdict.of("Programmed", unless: nil)
-        if invalid.count == listeners.count {
-            programmed = .init(type: "Programmed", isTrue: false, reason: "Invalid", message: accepted.message)
-        } else if addresses.isEmpty {
-            programmed = .init(
-                type: "Programmed",
-                isTrue: false,
-                reason: "AddressNotAssigned",
-                message: "no node is ready"
-            )
-        }
-        let entries = listeners.map { listener in
-            listener.status(
-                replacing: old?["listeners"]?.array?.first { $0["name"]?.string == listener.name },
-                by: writer
-            )
-        }
-        let fields: [String: JSONValue] = [
-            "addresses": .array(
-                (programmed.isTrue ? addresses : []).map { ["type": "IPAddress", "value": .string($0)] }
-            ),
-            "conditions": writer.conditions([accepted, programmed], replacing: old?["conditions"]),
-            "listeners": .array(entries),
-        ]
-        let problems = listeners.compactMap { $0.refusal ?? $0.conflict ?? $0.badReference }
-        self.set(fields, of: parent.document, problems: problems)
+    }
+
+    /// The rule for traffic that none of a listener's routes takes. It closes a connection that is not HTTP.
+    private static func rejection(by listener: GatewayListener) -> RoutingRule {
+        RoutingRule(
+            host: listener.host,
+            choices: [.init(action: RoutingAction(target: .status(404)))],
+            scopes: listener.scopes
+        )
     }
 }

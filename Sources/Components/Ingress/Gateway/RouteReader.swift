@@ -1,4 +1,6 @@
 internal import Core
+internal import Documents
+internal import Identity
 internal import KubernetesAPI
 internal import KubernetesClient
 
@@ -9,22 +11,34 @@ struct RouteReader {
     struct Rule {
         var rule: RoutingRule
         var precedence: [Int]
+        var patterns: [RoutingPattern]
+    }
+
+    /// The objects to which routes can refer.
+    struct Backends {
+        var tcp: ServiceDirectory
+        var udp: UDPBackends
+        var policies: BackendTLSPolicies
     }
 
     /// The listener's protocol and port, which are the defaults for redirects.
     struct Origin {
         var isTLS = false
         var port = 80
+        /// The CAs of the certificates that the listener's clients must have, as a key of `RoutingTable.keyPairs`.
+        var clientAuthority: String?
     }
 
     private let route: GatewayDocument
     private let documents: GatewayDocuments
-    private let services: ServiceDirectory
+    private let backends: Backends
+    /// The Services in the route's references that have a BackendTLSPolicy.
+    private(set) var verifiedServices: Set<ObjectKey> = []
     /// The first reference that could not be resolved.
     private(set) var badReference: FieldProblem?
 
-    init(_ route: GatewayDocument, in documents: GatewayDocuments, services: ServiceDirectory) {
-        (self.route, self.documents, self.services) = (route, documents, services)
+    init(_ route: GatewayDocument, in documents: GatewayDocuments, backends: Backends) {
+        (self.route, self.documents, self.backends) = (route, documents, backends)
     }
 
     /// The action for requests that cannot be served. gRPC routes use 503, which clients read as UNAVAILABLE.
@@ -33,15 +47,21 @@ struct RouteReader {
     mutating func rules(at origin: Origin) throws(FieldProblem) -> [Rule] {
         var rules: [Rule] = []
         for field in self.route.spec["rules"].elements {
-            guard !field["sessionPersistence"].exists else {
-                throw .unsupported(field["sessionPersistence"].path, "is not supported")
+            guard self.route.kind.isHTTP || !field["matches"].exists && !field["filters"].exists else {
+                throw .unsupported(field.path, "a \(self.route.kind.rawValue) has neither matches nor filters")
             }
             var matches: [RouteMatch] = []
             for match in field["matches"].elements { matches.append(try RouteMatch(match, kind: self.route.kind)) }
             for match in matches.isEmpty ? [RouteMatch()] : matches {
-                let choices = try self.choices(of: field, path: match.path, origin: origin)
+                var choices = try self.choices(of: field, path: match.path, origin: origin)
+                // The handshake alone is not enough, since it may have been for another host.
+                if let authority = origin.clientAuthority {
+                    for index in choices.indices {
+                        choices[index].action.require(.clientCertificate(.init(authority: authority)))
+                    }
+                }
                 let rule = RoutingRule(path: match.path, conditions: match.conditions, choices: choices)
-                rules.append(Rule(rule: rule, precedence: match.precedence))
+                rules.append(Rule(rule: rule, precedence: match.precedence, patterns: match.patterns))
             }
         }
         return rules
@@ -52,7 +72,9 @@ struct RouteReader {
         path: RoutingRule.Path,
         origin: Origin
     ) throws(FieldProblem) -> [RoutingRule.Choice] {
+        guard self.route.kind.isHTTP else { return try self.connections(of: rule) }
         var common = self.failure
+        if rule["sessionPersistence"].exists { common.options.affinity = try self.affinity(rule["sessionPersistence"]) }
         common.timeoutMilliseconds = try self.timeout(rule["timeouts"])
         common.retry = try Self.retry(rule["retry"])
         let isAnswered = try self.apply(rule["filters"], to: &common, matching: (path, origin))
@@ -61,18 +83,62 @@ struct RouteReader {
             var action = common
             let service = self.service(reference)
             if try !self.apply(reference["filters"], to: &action, matching: (path, origin)), let service {
-                action.target = .service(service)
+                self.forward(&action, to: service)
             }
-            choices.append(.init(weight: try reference["weight"].number(in: 0...1_000_000, default: 1), action: action))
+            choices.append(.init(weight: try Self.weight(of: reference), action: action))
         }
         return isAnswered || choices.allSatisfy { $0.weight == 0 } ? [.init(action: common)] : choices
+    }
+
+    /// Returns the choices of a rule that passes on connections or datagrams as they are.
+    private mutating func connections(of rule: DocumentField) throws(FieldProblem) -> [RoutingRule.Choice] {
+        var choices: [RoutingRule.Choice] = []
+        for reference in try rule["backendRefs"].elements(atMost: 16) {
+            var action = self.failure
+            if let service = self.service(reference) { self.forward(&action, to: service) }
+            choices.append(.init(weight: try Self.weight(of: reference), action: action))
+        }
+        return choices.allSatisfy { $0.weight == 0 } ? [.init(action: self.failure)] : choices
+    }
+
+    private static func weight(of reference: DocumentField) throws(FieldProblem) -> Int {
+        try reference["weight"].number(in: 0...1_000_000, default: 1)
+    }
+
+    /// Makes a Service the target of an action, unless its BackendTLSPolicy cannot be applied.
+    private mutating func forward(_ action: inout RoutingAction, to service: ServiceBackend) {
+        var service = service
+        if self.route.kind.isHTTP, let policy = self.backends.policies[service] {
+            self.verifiedServices.insert(ObjectKey(namespace: service.namespace, name: service.name))
+            guard let tls = policy.tls else { return }
+            service.scheme = .https
+            action.require(.backendTLS(tls))
+        }
+        let key = self.route.key
+        action.target = .service(service)
+        action.origin = RoutingOrigin(kind: self.route.kind.rawValue, namespace: key.namespace, name: key.name)
     }
 
     private mutating func service(_ reference: DocumentField) -> ServiceBackend? {
         do throws(FieldProblem) {
             let key = try self.documents.resolve(reference, to: ("Service", "InvalidKind"), from: self.route)
-            var service = try self.services.backend(key, port: (reference["port"].number ?? -1, ""), at: reference.path)
-            if self.route.kind == .tlsRoute { service.scheme = .tcp }
+            let port = reference["port"].number ?? -1
+            if self.route.kind == .udpRoute {
+                return try self.backends.udp.backend(key, port: port, at: reference.path)
+            }
+            var service = try self.backends.tcp.backend(key, port: (port, ""), at: reference.path)
+            // The name could lead back to the Gateway, and only HTTP has a means to detect a loop.
+            guard self.route.kind.isHTTP || service.external == nil else {
+                throw FieldProblem("BackendNotFound", at: reference.path, "the ExternalName \(key) can only get HTTP")
+            }
+            guard key.namespace == self.route.key.namespace || service.external == nil else {
+                throw FieldProblem(
+                    "BackendNotFound",
+                    at: reference.path,
+                    "the ExternalName \(key) must be in the route's namespace"
+                )
+            }
+            if !self.route.kind.isHTTP { service.scheme = .tcp }
             if self.route.kind == .grpcRoute, service.scheme == .http { service.scheme = .h2c }
             return service
         } catch {
@@ -92,6 +158,39 @@ struct RouteReader {
             shortest = min(shortest ?? none, nanoseconds == 0 ? none : max(Int(nanoseconds / 1_000_000), 1))
         }
         return shortest
+    }
+
+    private func affinity(_ field: DocumentField) throws(FieldProblem) -> RoutingOptions.Affinity {
+        guard field["type"].string ?? "Cookie" == "Cookie" else {
+            throw .unsupported(field["type"].path, "must be Cookie")
+        }
+        guard !field["idleTimeout"].exists else { throw .unsupported(field["idleTimeout"].path, "is not supported") }
+        // Rules must not share sessions, so each has a cookie of its own.
+        let digest = HashName.sha256("\(self.route.kind) \(self.route.key) \(field.path)").prefix(12)
+        let cookie = field["sessionName"].exists ? try field["sessionName"].name() : "session-\(digest)"
+        let timeout = field["absoluteTimeout"]
+        guard timeout.exists else { return .init(cookie: cookie) }
+        guard field["cookieConfig"]["lifetimeType"].string == "Permanent",
+            let nanoseconds = timeout.string.flatMap(DurationText.decode), nanoseconds >= 1_000_000_000
+        else { throw .unsupported(timeout.path, "must be 1s or more, and needs cookieConfig.lifetimeType: Permanent") }
+        return .init(cookie: cookie, maxAgeSeconds: Int(Int32(clamping: nanoseconds / 1_000_000_000)))
+    }
+
+    private static func cors(_ field: DocumentField) throws(FieldProblem) -> RoutingOptions.CORS {
+        func list(_ name: String) throws(FieldProblem) -> [String] {
+            var texts: [String] = []
+            for entry in try field[name].elements(atMost: 64) { texts.append(try entry.text()) }
+            try TableBuilder.check(value: texts.joined(separator: ", "), at: field[name].path)
+            return texts
+        }
+        return .init(
+            origins: try list("allowOrigins"),
+            methods: try list("allowMethods"),
+            headers: try list("allowHeaders"),
+            exposedHeaders: try list("exposeHeaders"),
+            allowsCredentials: field["allowCredentials"].value == .bool(true),
+            maxAgeSeconds: try field["maxAge"].number(in: 1...Int(Int32.max), default: 5)
+        )
     }
 
     private static func retry(_ field: DocumentField) throws(FieldProblem) -> RoutingAction.Retry? {
@@ -131,6 +230,7 @@ struct RouteReader {
                 isAnswered = true
             case "RequestMirror" where self.route.kind == .httpRoute:
                 action.filters += try self.mirror(filter["requestMirror"])
+            case "CORS": action.options.cors = try Self.cors(filter["cors"])
             case "ExtensionRef", "ExternalAuth":
                 // This filter may be all that protects the backend, so it must not be ignored.
                 self.badReference =
@@ -148,8 +248,13 @@ struct RouteReader {
         let denominator = try fraction["denominator"].number(in: 1...Int(Int32.max), default: 100)
         let share = fraction.exists ? fraction["numerator"] : field["percent"]
         let numerator = try share.number(in: 0...denominator, default: denominator)
-        return self.service(field["backendRef"]).map { [.mirror($0, numerator: numerator, denominator: denominator)] }
-            ?? []
+        guard let service = self.service(field["backendRef"]) else { return [] }
+        guard self.backends.policies[service] == nil else {
+            let text = "requests are not mirrored to a Service that has a BackendTLSPolicy"
+            self.badReference = self.badReference ?? FieldProblem("UnsupportedProtocol", at: field.path, text)
+            return []
+        }
+        return [.mirror(service, numerator: numerator, denominator: denominator)]
     }
 
     private static func changes(_ field: DocumentField) throws(FieldProblem) -> [RoutingAction.HeaderChange] {

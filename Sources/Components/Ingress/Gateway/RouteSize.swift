@@ -1,4 +1,5 @@
 internal import Documents
+internal import KubernetesClient
 
 /// An upper bound on what a route adds to the routing table for each of its hosts.
 ///
@@ -9,16 +10,23 @@ struct RouteSize {
     private static let valueBytes = 80.0
     /// The bytes of a rule without its host, its scopes and its match.
     private static let ruleBytes = 150.0
+    /// The bytes of an action's TLS settings towards one side, or of its cookie.
+    private static let optionBytes = 600.0
 
     private var rules = 0.0
     private var bytes = 0.0
 
-    init(_ route: GatewayDocument) {
+    /// - Parameter verified: the namespaces that have a BackendTLSPolicy.
+    init(_ route: GatewayDocument, verified: Set<String>, verifiesClients: Bool) {
+        let origin = Self.valueBytes + Double("\(route.key)".utf8.count)
         for rule in route.json["spec"]?["rules"]?.array ?? [] {
             let backends = rule["backendRefs"]?.array ?? []
             let (matches, choices) = (max(Self.count(rule["matches"]), 1), max(Double(backends.count), 1))
             let filters = choices * Self.count(rule["filters"]) + backends.reduce(0) { $0 + Self.count($1["filters"]) }
-            let action = Double(TableBuilder.actionBytes) + Self.bytes(of: rule["filters"])
+            let isVerified = backends.contains { verified.contains($0["namespace"]?.string ?? route.key.namespace) }
+            let options = [isVerified, verifiesClients, rule["sessionPersistence"] != nil].count { $0 }
+            let frame = Double(TableBuilder.actionBytes) + origin + Double(options) * Self.optionBytes
+            let action = frame + Self.bytes(of: rule["filters"])
             let actions = choices * action + backends.reduce(0) { $0 + Self.bytes(of: $1["filters"]) }
             self.rules += matches
             // A filter that rewrites a prefix repeats the path of its match.

@@ -8,9 +8,10 @@ struct BackendSection: Hashable, Sendable {
     private(set) var service: ServiceBackend?
 
     /// - Parameter mirror: the arguments of the Lua action that copies a request to a Service.
-    init(name: String, action: RoutingAction, mirror: (ServiceBackend) -> String) {
+    init(name: String, action: RoutingAction, rules: ActionRules, mirror: (ServiceBackend) -> String) {
         self.name = name
-        for filter in action.filters { self.lines += Self.lines(for: filter, mirror: mirror) }
+        let filters = action.filters.filter { action.guards == nil || $0 != RoutingAction.guardMark }
+        self.lines += rules.opening + filters.flatMap { Self.lines(for: $0, mirror: mirror) } + rules.lines
         switch action.target {
         case .status(let status):
             self.lines.append("http-request return status \(status)")
@@ -21,20 +22,37 @@ struct BackendSection: Hashable, Sendable {
             self.lines.append("http-request redirect location \(location) code \(status)")
         case .service(let service):
             self.service = service
-            self.lines += Self.lines(forwarding: action, as: service.scheme)
+            if service.wakeAddress != nil, action.options.connectMilliseconds ?? 0 < 15_000 {
+                // With the usual retries, a request waits a minute for the first pod.
+                self.lines.append("timeout connect 15s")
+            }
+            self.lines += Self.lines(forwarding: action, to: service)
         }
+        if let options = rules.serverOptions { self.lines.append("default-server ssl \(options)") }
     }
 
-    private static func lines(forwarding action: RoutingAction, as scheme: ServiceBackend.Scheme) -> [String] {
+    private static func lines(forwarding action: RoutingAction, to service: ServiceBackend) -> [String] {
+        let scheme = service.scheme
         guard scheme != .tcp else { return ["mode tcp"] }
         var lines = action.timeoutMilliseconds.map { ["timeout server \($0)ms"] } ?? []
-        if scheme == .h2c { lines.append("default-server proto h2") }
+        if scheme == .h2c {
+            lines += [
+                "default-server proto h2",
+                // `:scheme` and `:authority` come from an absolute URI, into whose path the host must not reach.
+                "http-request deny deny_status 400 if { req.fhdr(host) -m reg '[/?#@]' }",
+                "http-request set-uri http://%[req.fhdr(host)]%[pathq] if { req.fhdr(host) -m len 1: } { path_beg / }",
+            ]
+        }
         // Pods' certificates are not verified, because they have no common CA and seldom name the pods' addresses.
-        if scheme == .https { lines.append("default-server ssl verify none alpn h2,http/1.1 sni var(txn.host)") }
+        if scheme == .https {
+            let name = service.external.map { "str(\(HAProxyText.name($0.host)))" } ?? "var(txn.host)"
+            lines.append("default-server ssl verify none alpn h2,http/1.1 sni \(name)")
+        }
         let causes = "retry-on conn-failure empty-response"
         guard let retry = action.retry else {
-            // A terminating pod may close a connection while a request is in flight.
-            return lines + [causes, "http-request disable-l7-retry unless METH_GET"]
+            // A terminating pod may close a connection while a request is in flight. To be able to retry, HAProxy
+            // copies the request's whole buffer, which would halve the throughput of a busy backend.
+            return lines + [causes, "http-request disable-l7-retry unless { be_sess_rate lt 1000 } METH_GET"]
         }
         return lines + ["retries \(retry.attempts)", causes + retry.statuses.map { " \($0)" }.joined()]
     }
@@ -51,10 +69,16 @@ struct BackendSection: Hashable, Sendable {
         case .replacePath(let path):
             return ["http-request set-path " + HAProxyText.literal(HAProxyText.path(path.isEmpty ? "/" : path))]
         case .replacePrefix(let old, let new):
-            // The rest comes from `txn.path`, because only the matched form is known to start with the prefix.
             let length = HAProxyText.path(old).utf8.count + (new.isEmpty ? 1 : 0)
             let start = new.isEmpty ? "/" : HAProxyText.literal(HAProxyText.path(new))
-            return ["http-request set-path \(start)%[var(txn.path),bytes(\(length))]"]
+            // The rest is kept as it was sent. The matched form takes its place if the prefix is spelled otherwise, or
+            // if a backend that decodes `%2F` would find a `..` that leads out of the new prefix.
+            let prefix = HAProxyText.pattern(matching: HAProxyText.path(old))
+            let isLiteral = "{ path -m reg '^\(prefix)/' } !{ path -i -m reg '(/|%2f)[.][.](/|%2f|$)' }"
+            return [
+                "http-request set-path %[var(txn.path)] unless \(isLiteral)",
+                "http-request set-path \(start)%[path,bytes(\(length))]",
+            ]
         case .mirror(let service, let numerator, let denominator):
             let chance = numerator < denominator ? " if { rand(\(denominator)) -m int lt \(numerator) }" : ""
             return ["http-request wait-for-body time 1s", "http-request lua.mirror \(mirror(service))\(chance)"]

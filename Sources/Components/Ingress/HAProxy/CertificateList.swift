@@ -20,6 +20,7 @@ struct CertificateList {
     private var assigned: [HostPattern: RoutingTable.Certificate] = [:]
     /// For each wildcard, the names below it that have another certificate.
     private var exclusions: [HostPattern: [String]] = [:]
+    private let keyPairs: [String: String]
 
     /// - Parameter hosts: the hosts of the port's rules.
     init(_ certificates: [RoutingTable.Certificate], hosts: [HostPattern], keyPairs: [String: String]) {
@@ -31,7 +32,7 @@ struct CertificateList {
             let names = (try? PeerCertificate(pem: keyPairs[certificate.keyPair] ?? ""))?.dnsNames ?? []
             return names.map { HostPattern(ingress: $0.lowercased()) }.filter { $0 != .any && $0.isValid }
         }
-        self.standard = asked[.any]
+        (self.standard, self.keyPairs) = (asked[.any], keyPairs)
         var read: Set<String> = []
         let deep = certificates.filter { $0.host == .descendant(of: $0.host.domain) }
         let deepNames = deep.filter { read.insert($0.keyPair).inserted }.flatMap(names)
@@ -55,7 +56,7 @@ struct CertificateList {
         var lines: [String] = []
         var names: [String: [String]] = [:]
         for (host, certificate) in self.assigned {
-            let (file, filter) = (HAProxyConfiguration.file(ofKeyPair: certificate.keyPair), Self.word(for: host))
+            let (file, filter) = (self.words(for: certificate), Self.word(for: host))
             if let excluded = self.exclusions[host] {
                 lines.append(([file, filter] + excluded.sorted()).joined(separator: " "))
             } else {
@@ -68,8 +69,37 @@ struct CertificateList {
             }
         }
         // The first line is the default.
-        let first = self.standard.map { ["\(HAProxyConfiguration.file(ofKeyPair: $0.keyPair)) !*"] } ?? []
+        let first = self.standard.map { ["\(self.words(for: $0)) !*"] } ?? []
         return (first + lines.sorted()).map { $0 + "\n" }.joined()
+    }
+
+    /// The map from server names to the CA files that verify their clients. `*` stands for all other names.
+    var clientAuthorities: String {
+        let all = self.assigned.map { (Self.word(for: $0), $1) } + (self.standard.map { [("*", $0)] } ?? [])
+        return all.map { "\($0) \(self.authorityFile(of: $1) ?? "none")\n" }.sorted().joined()
+    }
+
+    /// Returns the rules that set `txn.client_ca` from that map.
+    static func clientAuthorityRules(for port: RoutingTable.Port) -> [String] {
+        guard port.isTLS, port.certificates.contains(where: { $0.clients != nil }) else { return [] }
+        return ["ssl_fc_sni,lower", "ssl_fc_sni,lower,regsub(^[^.]*,*)", "str(*)"].map {
+            "http-request set-var(txn.client_ca,ifnotset) \($0),map_str(\(port.number)-clients.map)"
+        }
+    }
+
+    private func authorityFile(of certificate: RoutingTable.Certificate) -> String? {
+        guard let name = certificate.clients?.authority, self.keyPairs[name] != nil else { return nil }
+        return HAProxyConfiguration.file(ofKeyPair: name)
+    }
+
+    /// Returns a certificate's file and options.
+    private func words(for certificate: RoutingTable.Certificate) -> String {
+        let file = HAProxyConfiguration.file(ofKeyPair: certificate.keyPair)
+        guard let clients = certificate.clients, let authority = self.authorityFile(of: certificate) else {
+            return file
+        }
+        let revoked = self.keyPairs[clients.authority]?.contains("X509 CRL") == true ? " crl-file \(authority)" : ""
+        return "\(file) [verify \(clients.isRequired ? "required" : "optional") ca-file \(authority)\(revoked)]"
     }
 
     /// Gives each wildcard its exclusions, and drops the names that it serves anyway.
@@ -77,7 +107,7 @@ struct CertificateList {
         var covered: [HostPattern: [HostPattern]] = [:]
         for (host, certificate) in self.assigned where host == .exact(host.domain) {
             guard let wildcard = host.wildcards.first, let other = self.assigned[wildcard] else { continue }
-            if other.keyPair == certificate.keyPair {
+            if other.keyPair == certificate.keyPair, other.clients == certificate.clients {
                 covered[wildcard, default: []].append(host)
             } else {
                 self.exclusions[wildcard, default: []].append("!" + Self.word(for: host))

@@ -8,6 +8,14 @@ internal import Wire
 struct EndpointGroup: Sendable {
     var port: Int
     var addresses: [IPAddress]
+    var isReady = true
+
+    /// Returns a Service's groups, or its cluster IP if it wakes on request and has no ready endpoint.
+    static func waking(_ service: ServiceBackend, unless groups: [EndpointGroup]) -> [EndpointGroup] {
+        guard let wake = service.wakeAddress, !groups.contains(where: \.isReady), let address = IPAddress(wake.host)
+        else { return groups }
+        return [EndpointGroup(port: wake.port, addresses: [address])]
+    }
 
     /// Returns a Service's endpoints by port name: the ready ones, or else those that are terminating but still
     /// serving. A pod with two addresses is one server, so IPv6 is used only if there is no IPv4.
@@ -31,7 +39,7 @@ struct EndpointGroup: Sendable {
                 let name = port.name ?? ""
                 if rank < best[name]?.rank ?? .max { best[name] = (rank, []) }
                 guard rank == best[name]?.rank else { continue }
-                best[name]?.groups.append(EndpointGroup(port: Int(number), addresses: ranks[rank]))
+                best[name]?.groups.append(EndpointGroup(port: Int(number), addresses: ranks[rank], isReady: rank < 2))
             }
         }
         return best.mapValues(\.groups)

@@ -1,3 +1,4 @@
+internal import Core
 internal import Identity
 
 /// A routing table rendered for HAProxy 2.6. Only the servers can change without a reload.
@@ -19,19 +20,29 @@ struct HAProxyConfiguration: Sendable {
     private(set) var digest = ""
     /// The parts of the table that cannot be expressed for HAProxy, each with its reason.
     private(set) var omissions: [String] = []
+    let settings: HAProxySettings
     private let host: Host
     private let ownedHosts: [RoutingTable.OwnedHost]
+    private let secrets: ActionRules.TableSecrets
+    /// The sections that backends share, by their first lines.
+    private var sharedSections: [String: [String]] = [:]
     private var frontends: [String] = []
     private var backendNames: [RoutingAction: String] = [:]
 
     init(_ table: RoutingTable, host: Host) {
         (self.host, self.ownedHosts) = (host, table.ownedHosts ?? [])
+        self.secrets = ActionRules.TableSecrets(table)
+        self.settings = table.settings ?? HAProxySettings()
+        let trusted = self.settings.trustedProxies.compactMap { CIDR($0) }
+        self.files[RequestRules.trustedFile] = trusted.map { "\($0)\n" }.joined()
         for port in table.ports { self.add(port, keyPairs: table.keyPairs) }
-        if self.files["mirror.lua"] != nil {
+        for (head, lines) in self.sharedSections.sorted(by: { $0.key < $1.key }) { self.add(head, lines) }
+        if !self.scripts.isEmpty {
             self.add(
                 "frontend mirror",
                 [
                     "bind \(self.innerListener("mirror"))",
+                    "http-request set-var(txn.host) req.fhdr(host),field(1,:)",
                     "http-request set-var(txn.route) req.fhdr(\(MirrorScript.header))",
                     "http-request del-header \(MirrorScript.header)", "use_backend %[var(txn.route)]",
                 ]
@@ -50,14 +61,18 @@ struct HAProxyConfiguration: Sendable {
 
     /// The configuration file.
     func text(endpoints: (ServiceBackend) -> [ServerAddress]) -> String {
+        // Servers take most of the time of a large reload.
+        let spare = self.backends.count > 1000 ? 1 : 4
         let backends = self.backends.map { backend in
-            let servers = backend.service.map { ServerSlots.lines(for: endpoints($0)) } ?? []
+            let servers = backend.service.map { ServerSlots.lines(for: endpoints($0), spare: spare) } ?? []
             return Self.section("backend \(backend.name)", backend.lines + servers)
         }
         return ([self.global, Self.defaults] + self.frontends + backends).joined(separator: "\n")
     }
 
     private var directory: String { HAProxyText.literal(self.host.directory).replacing("%%", with: "%") }
+
+    private var scripts: [String] { ["mirror.lua", RequestScript.file].filter { self.files[$0] != nil } }
 
     private var global: String {
         let directory = self.directory
@@ -68,12 +83,14 @@ struct HAProxyConfiguration: Sendable {
             "expose-experimental-directives",
             // With SO_REUSEPORT a Gateway could take a share of another program's connections.
             "noreuseport", "fd-hard-limit 100000",
+            // A buffer holds a head of 64 KiB, its index, and 16 KiB of fields that rules add.
+            "tune.bufsize 86016", "tune.maxrewrite 16384", "tune.http.maxhdr 256",
             // Former workers finish their connections, within limits.
             "hard-stop-after 1h", "mworker-max-reloads 50",
             "ssl-load-extra-files none", "ssl-default-bind-options ssl-min-ver TLSv1.2",
         ]
         // The path is absolute, because threads load the script after the default path no longer applies.
-        let script = self.files["mirror.lua"] == nil ? [] : ["lua-load-per-thread \(directory)/mirror.lua"]
+        let script = self.scripts.map { "lua-load-per-thread \(directory)/\($0)" }
         return Self.section("global", lines + script)
     }
 
@@ -112,44 +129,18 @@ struct HAProxyConfiguration: Sendable {
             self.addPassthrough(port, terminating: certificates, at: addresses)
             addresses = [self.innerListener("\(port.number)") + " accept-proxy"]
         }
-        guard !port.isTLS || !certificates.isEmpty else { return }
+        guard !port.isTCP, !port.isTLS || !certificates.isEmpty else { return }
         let options = port.isTLS ? self.tlsOptions(certificates, port: port, keyPairs: keyPairs) : ""
-        let request =
-            ["set-var(txn.host) req.fhdr(host),field(1,:/),rtrim(.),lower"] + Self.pathNormalization + [
-                // No proxy in front of this one is trusted to name the client.
-                "set-header x-forwarded-for %[src]", "set-header x-real-ip %[src]",
-                "set-header x-forwarded-proto \(port.isTLS ? "https" : "http")",
-                "set-header x-forwarded-port \(port.number)", "set-header x-forwarded-host %[req.fhdr(host)]",
-                "del-header forwarded",
-                // An endpoint may lead back here (RFC 8586).
-                "return status 508 if { req.hdr_cnt(cdn-loop) gt 8 }", "add-header cdn-loop martlet",
-            ]
+        let rules = RequestRules(port: port, settings: self.settings)
+        let request = (port.passthrough.isEmpty ? rules.connection : []) + rules.lines
         let matcher = RuleMatcher(directive: "http-request", name: "http-\(port.number)")
         self.add(
             "frontend \(matcher.name)",
-            addresses.map { "bind \($0)\(options)" } + request.map { "http-request \($0)" }
-                + self.lines(of: matcher, for: port.rules)
+            addresses.map { "bind \($0)\(options)" } + request
+                + CertificateList.clientAuthorityRules(for: port) + self.lines(of: matcher, for: port.rules, at: port)
                 + ["default_backend \(self.backend(for: RoutingAction(target: .status(404))))"]
         )
     }
-
-    /// Sets `txn.path`, by which rules match, so that no other spelling of a path gets around the rule that guards it.
-    ///
-    /// The backend gets the path in the normal form of RFC 3986 §6.2.2. Repeated and encoded slashes count as one slash
-    /// for matching alone, as in nginx: some backends tell them apart. Most paths have nothing to normalize.
-    private static let pathNormalization: [String] = {
-        let dots = ["normalize-uri path-strip-dot", "normalize-uri path-strip-dotdot full"]
-        // The query is put aside, or it would be decoded too. Without `strict`, HAProxy 2.6 takes a `percent-` step
-        // that has a condition for `path-merge-slashes`.
-        let sent = ["set-pathq %[path]", "normalize-uri percent-decode-unreserved strict"] + dots
-        let matched =
-            ["set-path %[path,regsub(%2f,/,gi)]", "normalize-uri percent-to-uppercase strict"]
-            + ["normalize-uri path-merge-slashes"] + dots
-        let isOdd = " if { var(txn.query) -m found }"
-        return ["set-var(txn.query) pathq,regsub(^[^?]*,) if { path -m sub // /. % }"]
-            + (sent + ["set-var(txn.sent) path"] + matched).map { $0 + isOdd }
-            + ["set-var(txn.path) path", "set-pathq %[var(txn.sent)]%[var(txn.query)]" + isOdd]
-    }()
 
     /// The placeholder action for the port's own TLS frontend among the passthrough rules.
     private static let termination = RoutingAction(target: .status(0))
@@ -164,14 +155,18 @@ struct HAProxyConfiguration: Sendable {
         let own = terminating.map {
             RoutingRule(host: $0.host, choices: [.init(action: Self.termination)], scopes: $0.scopes)
         }
+        let opening =
+            ["mode tcp", "timeout client 1h"] + RequestRules(port: port, settings: self.settings).connection
+            + (self.settings.logsAccess ? AccessLog.connectionLines : [])
         let inspection = [
-            "mode tcp", "timeout client 1h", "tcp-request inspect-delay 10s",
+            "tcp-request inspect-delay 10s",
             "tcp-request content reject unless { req.ssl_hello_type 1 }",
             "tcp-request content set-var(txn.host) str()", "tcp-request content set-var(txn.host) req.ssl_sni,lower",
         ]
         self.add(
             "frontend \(matcher.name)",
-            addresses.map { "bind \($0)" } + inspection + self.lines(of: matcher, for: port.passthrough + own)
+            addresses.map { "bind \($0)" } + opening + (port.isTCP ? [] : inspection)
+                + self.lines(of: matcher, for: port.passthrough + own, at: port)
                 // A wildcard certificate also serves the hosts of other scopes.
                 + (own.isEmpty ? [] : ["default_backend terminate-\(port.number)"])
         )
@@ -179,9 +174,19 @@ struct HAProxyConfiguration: Sendable {
         self.add("backend terminate-\(port.number)", ["mode tcp", server])
     }
 
-    private mutating func lines(of matcher: RuleMatcher, for rules: [RoutingRule]) -> [String] {
+    private mutating func lines(of matcher: RuleMatcher, for rules: [RoutingRule], at port: RoutingTable.Port)
+        -> [String]
+    {
         var matcher = matcher
-        matcher.add(rules, owned: self.ownedHosts) { self.backend(for: $0) }
+        let isHTTP = matcher.directive == "http-request"
+        matcher.add(rules, owned: port.publicNumber == nil ? self.ownedHosts : []) { action in
+            guard !isHTTP, action != Self.termination, case .status = action.target else {
+                return self.backend(for: action)
+            }
+            // A status means nothing to a client that does not speak HTTP.
+            self.sharedSections["backend closed"] = ["mode tcp", "tcp-request content reject"]
+            return "closed"
+        }
         self.files.merge(matcher.maps) { old, _ in old }
         return matcher.lines + ["use_backend %[var(txn.route)]"]
     }
@@ -197,18 +202,30 @@ struct HAProxyConfiguration: Sendable {
         self.omissions += list.narrowed.map {
             "too many hosts below \($0.text) have their own certificate, so that it serves only hosts that rules name"
         }
-        return " ssl crt-list \(port.number).list alpn h2,http/1.1" + (list.standard == nil ? " strict-sni" : "")
+        let options = " ssl crt-list \(port.number).list alpn h2,http/1.1" + (list.standard == nil ? " strict-sni" : "")
+        let clients = port.certificates.compactMap(\.clients)
+        guard !clients.isEmpty else { return options }
+        for name in Set(clients.map(\.authority)) { self.files[Self.file(ofKeyPair: name)] = keyPairs[name] }
+        self.files["\(port.number)-clients.map"] = list.clientAuthorities
+        // Sessions are not resumed, so that every client is verified with the CA of the name that it asks for now.
+        self.sharedSections["global"] = ["tune.ssl.cachesize 0"]
+        // Where the handshake need not fail, the guards answer a bad certificate with a status.
+        let leniency = clients.contains(where: \.isRequired) ? "" : " ca-ignore-err all crt-ignore-err all"
+        return options + " no-tls-tickets" + leniency
     }
 
     /// Returns the name of an action's backend, adding it if needed. Equal actions share a backend and its connections.
     private mutating func backend(for action: RoutingAction) -> String {
         if let name = self.backendNames[action] { return name }
-        var name = "b\(self.backendNames.count)"
+        var name = (action.origin?.backendPrefix ?? "") + "b\(self.backendNames.count)"
         if case .service(let service) = action.target {
             name += HAProxyText.name("_\(service.namespace)_\(service.name)")
         }
         self.backendNames[action] = name
-        let section = BackendSection(name: name, action: action) { mirrored in
+        let rules = ActionRules(action, secrets: self.secrets) { (Self.innerAddress("mirror"), self.backend(for: $0)) }
+        self.files.merge(rules.files) { old, _ in old }
+        self.sharedSections.merge(rules.sections) { old, _ in old }
+        let section = BackendSection(name: name, action: action, rules: rules) { mirrored in
             self.files["mirror.lua"] = MirrorScript.text
             return "\(Self.innerAddress("mirror")) \(self.backend(for: RoutingAction(target: .service(mirrored))))"
         }

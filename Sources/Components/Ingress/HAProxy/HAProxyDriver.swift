@@ -3,6 +3,27 @@ internal import Linux
 
 /// Makes HAProxy serve a routing table and its endpoints, whatever state it is in.
 struct HAProxyDriver {
+    /// The state of a running HAProxy.
+    private struct Status: Equatable {
+        /// The digest of the newest worker's configuration, and that worker's PID.
+        var digest: String
+        var worker: String
+        /// The number of reloads that have failed since the last one that did not.
+        var failures: String
+
+        init?(_ text: String) {
+            func word(after label: String) -> String? {
+                text.firstRange(of: label).map { String(text[$0.upperBound...].prefix { $0 != "\n" && $0 != "]" }) }
+            }
+            guard let digest = word(after: "description: table"), let worker = word(after: "\nPid: ") else {
+                return nil
+            }
+            (self.digest, self.worker, self.failures) = (digest, worker, word(after: "[failed: ") ?? "0")
+        }
+    }
+
+    /// The interval at which HAProxy's servers are compared with endpoints that have not changed.
+    private static let auditInterval = Duration.seconds(30)
     /// The time that HAProxy gets to take a configuration, and the interval at which it is asked meanwhile.
     private static let reloadTime = Duration.seconds(60)
     private static let pollInterval = Duration.milliseconds(20)
@@ -22,6 +43,10 @@ struct HAProxyDriver {
     private var acceptedPEMs: Set<String> = []
     /// The parts of the table that this node leaves out, each with its reason.
     private(set) var omissions: [String] = []
+    /// The reason why the last `apply` has replaced a running HAProxy; nil if it has not.
+    private(set) var replacement: String?
+    /// The servers that a worker has last been given; nil after a failure.
+    private var applied: (status: Status, servers: ServerPlan, time: Instant)?
 
     init(process: HAProxyProcess, clock: any WallClock) { (self.process, self.clock) = (process, clock) }
 
@@ -31,16 +56,24 @@ struct HAProxyDriver {
     mutating func apply(
         _ table: RoutingTable,
         localAddresses: Set<IPAddress> = [],
-        endpoints: @escaping @Sendable (ServiceBackend) -> [EndpointGroup]
+        endpoints: @escaping @Sendable (ServiceBackend) -> [EndpointGroup]?
     ) async throws {
         let ports = Set(table.ports.map(\.number))
+        let plan: @Sendable (HAProxyConfiguration) -> ServerPlan = { configuration in
+            ServerPlan(for: configuration.backends.compactMap(\.service), endpoints: endpoints) {
+                !ports.contains($0.port) || !localAddresses.contains($0.address)
+            }
+        }
+        self.replacement = nil
         do {
-            try await self.converge(on: table) { configuration in
-                ServerPlan(for: configuration.backends.compactMap(\.service), endpoints: endpoints) {
-                    !ports.contains($0.port) || !localAddresses.contains($0.address)
-                }
+            do {
+                try await self.converge(on: table, planning: plan)
+            } catch let error as HAProxyProcess.Hung {
+                try await self.replace(because: "\(error)")
+                try await self.converge(on: table, planning: plan)
             }
         } catch {
+            self.applied = nil
             // On a full disk the last configuration is better than none.
             if !table.ports.isEmpty, !Task.isCancelled, !self.process.isRunning { try? await self.process.start() }
             throw error
@@ -51,13 +84,26 @@ struct HAProxyDriver {
         on table: RoutingTable,
         planning plan: @escaping @Sendable (HAProxyConfiguration) -> ServerPlan
     ) async throws {
-        let running = try await self.runningDigest()
+        var running = try await self.runningStatus()
         if running == nil { self.heldPorts = [] }
         var table = table
         var configuration = try await self.render(table)
         let servers = try await offloaded { [configuration] in plan(configuration) }
         defer { self.omissions += servers.omissions }
-        if running == configuration.digest, try await self.updateServers(of: configuration, to: servers) { return }
+        if let running, running.digest == configuration.digest {
+            if let last = self.applied, last.status == running, self.clock.steady() - last.time < Self.auditInterval,
+                last.servers == servers
+            {
+                return
+            }
+            if try await self.updateServers(of: configuration, to: servers) { return self.note(running, has: servers) }
+        }
+        if running != nil, configuration.settings.logsAccess, try await offloaded({ [process] in !process.hasLogPipe })
+        {
+            try await self.replace(because: "haproxy was started by a release without an access log")
+            running = nil
+        }
+        if running != nil, try await self.reloadUnchecked(configuration, servers: servers) { return }
         var refusals: [Substring: Int] = [:]
         while configuration.listens {
             let text = try await offloaded { [configuration] in configuration.text { servers[$0] } }
@@ -74,34 +120,79 @@ struct HAProxyDriver {
             }
             configuration = try await self.render(table)
         }
-        self.acceptedPEMs = Set(self.rendered?.table.keyPairs.map(\.value) ?? [])
         self.heldPorts = []
         guard configuration.listens else { return try await self.process.stop() }
-        if running == nil { try await self.process.start() } else { try await self.process.reload() }
-        try await self.wait { $0 == configuration.digest }
+        self.note(try await self.load(digest: configuration.digest), has: servers)
+    }
+
+    /// Records that HAProxy runs the rendered configuration.
+    private mutating func note(_ status: Status, has servers: ServerPlan) {
+        self.applied = (status, servers, self.clock.steady())
+        self.acceptedPEMs = Set(self.rendered?.table.keyPairs.map(\.value) ?? [])
+        self.heldPorts = Set(self.rendered?.table.ports.map(\.number) ?? [])
+    }
+
+    /// Reloads a configuration that HAProxy is not expected to refuse; returns false if it needs the check.
+    private mutating func reloadUnchecked(_ configuration: HAProxyConfiguration, servers: ServerPlan) async throws
+        -> Bool
+    {
+        guard self.applied != nil, configuration.listens, let table = self.rendered?.table,
+            self.acceptedPEMs.isSuperset(of: table.keyPairs.values)
+        else { return false }
+        let (text, process) = (try await offloaded { configuration.text { servers[$0] } }, self.process)
+        do {
+            try await process.install(text, files: configuration.files) {
+                self.note(try await self.load(digest: configuration.digest), has: servers)
+            }
+            return true
+        } catch is IngressError {
+            return false
+        }
+    }
+
+    /// Starts or reloads HAProxy, and waits until it runs the installed configuration.
+    private func load(digest: String) async throws -> Status {
+        let former = self.process.isRunning ? try await self.wait { _ in true } : nil
+        if former == nil { try await self.process.start() } else { try await self.process.reload() }
+        let status = try await self.wait { $0 != former }
+        guard status.digest == digest, status.worker != former?.worker else {
+            throw IngressError("haproxy has failed to reload, and goes on with its former configuration")
+        }
+        return status
+    }
+
+    private mutating func replace(because reason: String) async throws {
+        self.replacement = reason
+        try await self.process.kill()
     }
 
     private static func namespace(ofKeyPair name: String) -> Substring { name.split(separator: "/").first ?? "" }
 
-    /// Returns the digest of the running configuration; nil if HAProxy is not running. A hung HAProxy is killed.
-    private func runningDigest() async throws -> String? {
-        guard self.process.isRunning else { return nil }
+    /// Returns nil if HAProxy is not running. One that cannot be asked is killed.
+    private mutating func runningStatus() async throws -> Status? {
+        guard self.process.isRunning else {
+            if self.applied != nil, !self.heldPorts.isEmpty {
+                self.replacement = self.replacement ?? "haproxy has ended"
+            }
+            return nil
+        }
         do {
             return try await self.wait { _ in true }
-        } catch is IngressError {
-            try await self.process.kill()
+        } catch let error as IngressError {
+            try await self.replace(because: "\(error)")
             return nil
         }
     }
 
-    /// Asks for the newest worker's digest until it is the awaited one. A master that reloads refuses connections.
-    @discardableResult
-    private func wait(for isAwaited: (String) -> Bool) async throws -> String {
+    /// Asks for HAProxy's status until it is the awaited one.
+    private func wait(for isAwaited: (Status) -> Bool) async throws -> Status {
         let deadline = self.clock.steady() + Self.reloadTime
         while self.clock.steady() < deadline, self.process.isRunning {
-            let lines = (try? await self.process.run(commands: ["show info"]))?.split(separator: "\n") ?? []
-            let digest = lines.first { $0.hasPrefix("description: table") }.map { String($0.suffix(64)) }
-            if let digest, isAwaited(digest) { return digest }
+            do {
+                if let status = Status(try await self.process.status()), isAwaited(status) { return status }
+            } catch is SyscallError {
+                // A master that reloads refuses connections.
+            }
             try await self.clock.sleep(for: Self.pollInterval)
         }
         guard self.clock.steady() >= deadline else { throw IngressError("haproxy has ended") }
@@ -109,16 +200,15 @@ struct HAProxyDriver {
     }
 
     /// Updates the servers through the run-time API; returns false if a reload is needed instead.
-    private mutating func updateServers(of configuration: HAProxyConfiguration, to plan: ServerPlan) async throws
+    private func updateServers(of configuration: HAProxyConfiguration, to plan: ServerPlan) async throws
         -> Bool
     {
-        self.heldPorts = Set(self.rendered?.table.ports.map(\.number) ?? [])
         let state = try await self.process.run(commands: ["show servers state"])
         let commands = try await offloaded { () -> [String]? in
             let slots = ServerSlots(state: state)
             var commands: [String] = []
             for backend in configuration.backends {
-                guard let service = backend.service else { continue }
+                guard let service = backend.service, !plan.unknown.contains(service) else { continue }
                 guard let more = slots.commands(for: backend.name, endpoints: plan[service]) else { return nil }
                 commands += more
             }

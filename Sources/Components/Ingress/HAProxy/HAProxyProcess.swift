@@ -3,7 +3,17 @@ package import Linux
 
 /// HAProxy in master-worker mode, as a daemon that outlives this process and is found again by its directory.
 package struct HAProxyProcess: Sendable {
-    /// The time without an answer after which HAProxy is considered hung.
+    /// The error for an HAProxy that does not answer.
+    struct Hung: Error, CustomStringConvertible {
+        let seconds: Int
+
+        var description: String { "haproxy has not answered for \(self.seconds) s" }
+    }
+
+    /// The seconds without an answer after which HAProxy is considered hung. It has more of them while it computes or
+    /// waits for a processor, as in a large reload or on an overloaded node.
+    private static let patience = (idle: 5, busy: 60)
+    /// The time that a process gets to end.
     private static let timeoutMilliseconds: Int32 = 30_000
     /// The number of commands per line, limited so that a line fits into HAProxy's buffer.
     private static let commandsPerLineMax = 50
@@ -16,6 +26,8 @@ package struct HAProxyProcess: Sendable {
     private var candidatePath: String { "\(self.directory)/candidate.cfg" }
     private var socketPath: String { "\(self.directory)/master.sock" }
     private var pidPath: String { "\(self.directory)/haproxy.pid" }
+    /// The named pipe of the access log.
+    var logPipe: String { "\(self.directory)/access.pipe" }
 
     /// The HAProxy whose files are in a directory, whether it runs or not.
     package init(directory: String, cgroup: String?) { (self.directory, self.cgroup) = (directory, cgroup) }
@@ -55,7 +67,7 @@ package struct HAProxyProcess: Sendable {
     }
 
     /// True if HAProxy is running. A reloading master briefly lacks its PID file and its command line.
-    var isRunning: Bool {
+    package var isRunning: Bool {
         if Files.line(self.pidPath).flatMap({ Int32($0) }).map(self.isOwn) == true { return true }
         // One search can miss both a worker that ends meanwhile and its successor; a second finds the successor.
         return !self.processes.isEmpty || !self.processes.isEmpty
@@ -63,6 +75,22 @@ package struct HAProxyProcess: Sendable {
 
     private var processes: [Int32] {
         ((try? Files.names(in: "/proc")) ?? []).compactMap { Int32($0) }.filter(self.isOwn)
+    }
+
+    /// True if a thread of HAProxy is running or waits for a processor.
+    private var isBusy: Bool {
+        self.processes.contains { pid in
+            ((try? Files.names(in: "/proc/\(pid)/task")) ?? []).contains {
+                Files.line("/proc/\(pid)/task/\($0)/stat")?.contains(") R ") == true
+            }
+        }
+    }
+
+    /// True if the running HAProxy has inherited `logPipe`, which it has not if an earlier release started it.
+    var hasLogPipe: Bool {
+        self.processes.contains {
+            Files.linkTarget("/proc/\($0)/fd/\(AccessLog.descriptor)")?.hasSuffix(".pipe") == true
+        }
     }
 
     /// True if the PID is this HAProxy's master or one of its workers.
@@ -76,18 +104,44 @@ package struct HAProxyProcess: Sendable {
     /// - Returns: HAProxy's error message; nil on success.
     func install(_ text: String, files: [String: String]) async throws -> String? {
         try await offloaded {
-            try Files.makeRestricted(self.directory)
-            try Files.makeRestricted("\(self.directory)/\(HAProxyConfiguration.jail)", mode: 0o755)
-            for (name, content) in files.merging(["candidate.cfg": text], uniquingKeysWith: { $1 }) {
-                try Files.replace("\(self.directory)/\(name)", with: Array(content.utf8), durable: false)
-            }
+            try self.writeCandidate(text, files: files)
             if let complaint = try self.run(["-c", "-f", self.candidatePath]) { return complaint }
             try Files.rename(self.candidatePath, to: self.configurationPath)
-            for name in try Files.names(in: self.directory)
-            where files[name] == nil && [".pem", ".map", ".list"].contains(where: name.hasSuffix) {
-                try Files.remove("\(self.directory)/\(name)")
-            }
+            try self.removeFiles(except: files)
             return nil
+        }
+    }
+
+    /// Installs a configuration without the check, which takes as long as a reload. The former one is restored if
+    /// `trial` throws.
+    func install(_ text: String, files: [String: String], trial: () async throws -> Void) async throws {
+        let former = try await offloaded {
+            let former = try Files.read(self.configurationPath)
+            try self.writeCandidate(text, files: files)
+            try Files.rename(self.candidatePath, to: self.configurationPath)
+            return former
+        }
+        do {
+            try await trial()
+        } catch  where !Task.isCancelled {
+            try await offloaded { try Files.replace(self.configurationPath, with: former, durable: false) }
+            throw error
+        }
+        try await offloaded { try self.removeFiles(except: files) }
+    }
+
+    private func writeCandidate(_ text: String, files: [String: String]) throws {
+        try Files.makeRestricted(self.directory)
+        try Files.makeRestricted("\(self.directory)/\(HAProxyConfiguration.jail)", mode: 0o755)
+        for (name, content) in files.merging(["candidate.cfg": text], uniquingKeysWith: { $1 }) {
+            try Files.replace("\(self.directory)/\(name)", with: Array(content.utf8), durable: false)
+        }
+    }
+
+    private func removeFiles(except files: [String: String]) throws {
+        for name in try Files.names(in: self.directory)
+        where files[name] == nil && [".pem", ".map", ".list"].contains(where: name.hasSuffix) {
+            try Files.remove("\(self.directory)/\(name)")
         }
     }
 
@@ -95,6 +149,8 @@ package struct HAProxyProcess: Sendable {
     func start() async throws {
         let arguments = [
             "-W", "-D", "-f", self.configurationPath, "-p", self.pidPath, "-S", "\(self.socketPath),mode,600",
+            // A thread's cache holds only a few of the large buffers. The others go to a shared pool, not to malloc.
+            "-dMglobal",
         ]
         try await offloaded {
             guard let complaint = try self.run(arguments, in: self.makeGroups()) else { return }
@@ -104,6 +160,9 @@ package struct HAProxyProcess: Sendable {
 
     /// Has the master start a worker with the installed configuration, which takes over the listening sockets.
     func reload() async throws { _ = try await self.ask("reload") }
+
+    /// The master's list of processes, followed by the newest worker's `show info`.
+    func status() async throws -> String { try await self.ask("show proc; @1; show info; quit") }
 
     /// Runs commands of the run-time API in the newest worker, and returns its answers.
     @discardableResult
@@ -121,11 +180,18 @@ package struct HAProxyProcess: Sendable {
             let socket = try UnixSocket.connect(to: self.socketPath)
             try socket.writeAll(Array((line + "\n").utf8))
             var (answer, chunk) = ([UInt8](), [UInt8](repeating: 0, count: 16 << 10))
+            // Waits are counted and not timed, so that a pause of the whole machine is not taken for a hang.
+            var (seconds, wasBusy) = (0, false)
             while true {
                 var poller = Poller()
                 _ = poller.add(socket, for: .reading)
-                guard try poller.wait(milliseconds: Self.timeoutMilliseconds) > 0 else {
-                    throw IngressError("haproxy does not answer")
+                guard try poller.wait(milliseconds: 1000) > 0 else {
+                    seconds += 1
+                    let isBusy = self.isBusy
+                    let limit = isBusy || wasBusy ? Self.patience.busy : Self.patience.idle
+                    guard seconds < limit else { throw Hung(seconds: seconds) }
+                    wasBusy = isBusy
+                    continue
                 }
                 let count = try chunk.withUnsafeMutableBytes { try socket.read(into: $0) }
                 guard count > 0 else { return String(decoding: answer, as: UTF8.self) }
@@ -149,12 +215,14 @@ package struct HAProxyProcess: Sendable {
     /// Runs the program until it has ended or become a daemon; returns its alerts if it fails.
     private func run(_ arguments: [String], in groups: [String] = []) throws -> String? {
         guard let program = Self.program else { throw IngressError("haproxy is not installed (Debian: haproxy)") }
+        if !Files.exists(self.logPipe) { try Files.makeFIFO(self.logPipe) }
         // HAProxy must inherit neither our cgroups nor our protection from the OOM killer.
         let script = """
+            exec \(AccessLog.descriptor)<> "$1"; shift
             while [ "$1" != -- ]; do echo 0 > "$1/cgroup.procs"; shift; done; shift
             echo 0 > /proc/self/oom_score_adj; exec "$@" 2>&1
             """
-        let words = ["-c", script, "sh"] + groups + ["--", program] + arguments
+        let words = ["-c", script, "sh", self.logPipe] + groups + ["--", program] + arguments
         let outcome = try Child(path: "/bin/sh", arguments: words, directory: "/", newSession: true)
             .run(silenceMilliseconds: 4 * Self.timeoutMilliseconds)
         guard outcome.status != 0 else { return nil }

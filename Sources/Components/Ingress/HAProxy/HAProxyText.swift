@@ -27,6 +27,14 @@ enum HAProxyText {
         return parts.isEmpty ? "%[str()]" : parts.joined()
     }
 
+    /// Returns the regular expression for just this text, which can stand in a map file or between single quotes.
+    static func pattern(matching text: String) -> String {
+        text.utf8.map { byte in
+            Self.isPlain(byte) && byte != UInt8(ascii: ".")
+                ? "\(Unicode.Scalar(byte))" : "\\x" + Hexadecimal.encode([byte])
+        }.joined()
+    }
+
     /// The end of an ACL that matches just these bytes.
     static func equals(_ text: String) -> String {
         text.isEmpty ? "-m len 0" : "-m bin " + Hexadecimal.encode(text.utf8)

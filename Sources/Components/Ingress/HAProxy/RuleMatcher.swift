@@ -54,12 +54,20 @@ struct RuleMatcher {
         var scopes: Set<RoutingScope> = []
         for (number, level) in levels.enumerated() {
             var points: [Point: [RoutingRule]] = [:]
+            var patterned: [(host: String, rule: RoutingRule)] = []
             for rule in rulesByLevel[level] ?? [] {
                 let own = (rule.scopes ?? []).filter(scopes.contains).map { HAProxyText.name($0.rawValue) }
                 for scope in [""] + own {
-                    points[Self.point(rule, scope: level == .exact ? "" : "@" + scope), default: []].append(rule)
+                    let domain = rule.host == .any ? "" : HAProxyText.name(rule.host.domain)
+                    let host = level == .exact ? domain : "\(domain)@\(scope)"
+                    if rule.pattern == nil {
+                        points[Self.point(rule, host: host), default: []].append(rule)
+                    } else {
+                        patterned.append((host, rule))
+                    }
                 }
             }
+            self.addPatterns(patterned, at: level, number: number, backend: backend)
             // A point comes before those that it falls back to.
             let order = points.keys.sorted { $0.key == $1.key ? $0.isExact && !$1.isExact : $0.key > $1.key }
             var routes: [Point: String] = [:]
@@ -91,9 +99,45 @@ struct RuleMatcher {
         }
     }
 
-    private static func point(_ rule: RoutingRule, scope: String) -> Point {
-        let host = rule.host == .any ? "" : HAProxyText.name(rule.host.domain)
-        let key = host + scope + HAProxyText.path(rule.path.text) + "/"
+    /// Adds the rules that have patterns. Those with the same host and pattern are decided among like a point's.
+    private mutating func addPatterns(
+        _ rules: [(host: String, rule: RoutingRule)],
+        at level: Level,
+        number: Int,
+        backend: (RoutingAction) -> String
+    ) {
+        guard !rules.isEmpty else { return }
+        var groups = Dictionary(grouping: rules) { [$0.host, $0.rule.pattern?.expression] }
+        var (maps, marked) = (PatternMaps(), [(mark: String, rules: [RoutingRule])]())
+        for (host, rule) in rules {
+            guard let pattern = rule.pattern, let group = groups.removeValue(forKey: [host, pattern.expression]) else {
+                continue
+            }
+            let (isPlain, mark) = (rule.conditions.isEmpty && rule.choices.count == 1, "?\(number).p\(marked.count)")
+            if !isPlain { marked.append((mark, group.map(\.rule))) }
+            maps.add(pattern, host: host, route: isPlain ? backend(rule.choices[0].action) : mark)
+        }
+        let (file, texts, state) = ("\(self.name)-\(number)", maps.texts, "txn.patterns\(number)")
+        self.maps["\(file)-patterned.map"] = texts.hosts
+        self.maps["\(file)-trials.map"] = texts.trials
+        self.maps["\(file)-patterns.map"] = texts.routes
+        let scope = level == .exact ? "" : "concat(@,txn.scope),"
+        let (subject, isCostly) = (scope + #"concat(\n,txn.path)"#, "{ var(\(state)) -m str costly } ")
+        let isShort = "{ var(txn.path) -m len :\(PatternMaps.pathBytesMax) } "
+        self.set(state, at: level, by: "\(scope)map_str(\(file)-patterned.map)")
+        self.set(state, at: level, by: "\(subject),map_reg(\(file)-trials.map)", if: isCostly + isShort)
+        self.lines.append("\(self.directive) deny deny_status 500 if \(isCostly)")
+        self.set(
+            "txn.route",
+            at: level,
+            by: "\(subject),map_reg(\(file)-patterns.map)",
+            if: "{ var(\(state)) -m found } "
+        )
+        for (mark, rules) in marked { self.decide(rules, at: (mark, nil), backend: backend) }
+    }
+
+    private static func point(_ rule: RoutingRule, host: String) -> Point {
+        let key = host + HAProxyText.path(rule.path.text) + "/"
         return Point(key: key, isExact: rule.path == .exact(rule.path.text))
     }
 
@@ -110,8 +154,8 @@ struct RuleMatcher {
     }
 
     /// Sets a variable by applying converters to the part of the host that a level matches.
-    private mutating func set(_ variable: String, at level: Level, by converters: String) {
-        var (host, condition) = (level == .any ? "str()" : "var(txn.host)", "!routed")
+    private mutating func set(_ variable: String, at level: Level, by converters: String, if premise: String = "") {
+        var (host, condition) = (level == .any ? "str()" : "var(txn.host)", premise + "!routed")
         if case .wildcard(let last, let depth) = level {
             condition += " { \(host),field(\(last - 1),.) -m len 1: }"
             if depth == .one { condition += " !{ \(host),field(\(last - 2),.) -m len 1: }" }
@@ -129,6 +173,13 @@ struct RuleMatcher {
         for rule in rules {
             let conditions = rule.conditions.prefix(RoutingRule.conditionsMax).map { " " + self.acl($0) }.joined()
             let choices = rule.choices.filter { $0.weight > 0 }.map { (min($0.weight, 1_000_000), $0.action) }
+            for (_, action) in choices where choices.count > 1 {
+                guard let tag = ActionRules.affinityTag(of: action), let name = action.options.affinity?.cookie else {
+                    continue
+                }
+                let isBound = "\(isMarked)\(conditions) { req.cook(\(HAProxyText.name(name))) -m end \(tag) }"
+                self.lines.append("\(self.directive) set-var(txn.route) str(\(backend(action))) \(isBound)")
+            }
             var rest = choices.reduce(0) { $0 + $1.0 }
             for (weight, action) in choices {
                 let chance = weight == rest ? "" : " { rand(\(rest)) -m int lt \(weight) }"
@@ -142,6 +193,12 @@ struct RuleMatcher {
         self.lines.append("\(self.directive) \(next) \(isMarked)")
     }
 
+    /// Each condition has a limit of its own, which is therefore low. A value that exceeds it does not match.
+    private static func test(_ sample: String, against pattern: RoutingPattern) -> String {
+        let isShort = pattern.cost == 0 ? "" : "(?!(?s:.){4097})"
+        return "\(sample) -m reg '\(PatternMaps.limited("^\(isShort)(?n:\(pattern.expression))\\z", steps: 1000))'"
+    }
+
     /// Declares an ACL, and returns its name.
     private mutating func acl(_ condition: RoutingRule.Condition) -> String {
         let test =
@@ -152,6 +209,11 @@ struct RuleMatcher {
             case .query(let name, let value):
                 "url_param(\(HAProxyText.name(name))),url_dec(1) \(HAProxyText.equals(value))"
             case .pathSuffix(let segment): "path_end /\(HAProxyText.name(segment))"
+            case .pathPattern(let pattern): Self.test("var(txn.path)", against: pattern)
+            case .headerPattern(let name, let pattern):
+                Self.test("req.fhdr(\(HAProxyText.name(name)),-1)", against: pattern)
+            case .queryPattern(let name, let pattern):
+                Self.test("url_param(\(HAProxyText.name(name))),url_dec(1)", against: pattern)
             }
         let name = "c\(self.lines.count)"
         self.lines.append("acl \(name) \(test)")

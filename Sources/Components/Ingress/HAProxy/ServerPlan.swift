@@ -4,12 +4,14 @@ internal import Core
 ///
 /// Every backend has its own copy of its Service's endpoints, and tenants choose the number of both. So their total is
 /// limited, and shared fairly among the namespaces and, within each, among its backends.
-struct ServerPlan: Sendable {
+struct ServerPlan: Equatable, Sendable {
     /// The limit on servers. With the spare servers, it amounts to about 500 MB of HAProxy's memory.
     static let serversMax = 50_000
 
     /// A sentence for each namespace that has endpoints left out.
     private(set) var omissions: [String] = []
+    /// The backends whose endpoints are not known yet. A running HAProxy keeps their servers.
+    private(set) var unknown: Set<ServiceBackend> = []
     private var servers: [ServiceBackend: [ServerAddress]] = [:]
 
     /// - Parameters:
@@ -17,10 +19,15 @@ struct ServerPlan: Sendable {
     ///   - isUsable: false for an endpoint to which no request may go.
     init(
         for services: [ServiceBackend],
-        endpoints: (ServiceBackend) -> [EndpointGroup],
+        endpoints: (ServiceBackend) -> [EndpointGroup]?,
         isUsable: (ServerAddress) -> Bool = { _ in true }
     ) {
-        let groups = Dictionary(uniqueKeysWithValues: Set(services).map { ($0, endpoints($0)) })
+        var groups: [ServiceBackend: [EndpointGroup]] = [:]
+        for service in services where groups[service] == nil {
+            let found = endpoints(service)
+            if found == nil { self.unknown.insert(service) }
+            groups[service] = EndpointGroup.waking(service, unless: found ?? [])
+        }
         let counts = groups.mapValues { $0.reduce(0) { $0 + $1.addresses.count } }
         let demands = Dictionary(grouping: services, by: \.namespace).mapValues { $0.map { counts[$0] ?? 0 } }
         let share = FairShares(of: Self.serversMax, among: demands.mapValues { $0.reduce(0, +) }).limit
@@ -40,7 +47,7 @@ struct ServerPlan: Sendable {
             let all = groups.lazy.flatMap { group in
                 group.addresses.lazy.map { ServerAddress(address: $0, port: group.port) }
             }
-            let chosen = Set(all.prefix(limits[service.namespace] ?? 1)).filter(isUsable)
+            let chosen = Set(all.prefix(limits[service.namespace] ?? 1)).filter { service.mayBeIngress || isUsable($0) }
             self.servers[service] = chosen.sorted { ($0.address.number, $0.port) < ($1.address.number, $1.port) }
         }
     }

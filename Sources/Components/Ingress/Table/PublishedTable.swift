@@ -19,11 +19,9 @@ package enum PublishedTable {
 
     /// Returns the Secrets for a table. An empty table gives a head without data, so a missing head means that somebody
     /// else deleted it.
-    static func secrets(for table: RoutingTable) throws -> [CoreV1.Secret] {
+    static func secrets(for table: RoutingTable, coder: TableCoder = TableCoder()) throws -> [CoreV1.Secret] {
         guard !table.ports.isEmpty else { return [Self.secret(0, data: [:])] }
-        let encoder = JSONEncoder()
-        encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
-        let bytes = Array(try encoder.encode(table))
+        let bytes = try coder.encode(table)
         guard bytes.count <= Self.names.count * Self.partBytesMax else {
             throw IngressError("publish the routing table: its \(bytes.count) bytes are too many")
         }
@@ -47,6 +45,7 @@ package enum PublishedTable {
     /// - Parameter part: reads a further Secret by its name.
     static func read(
         head: CoreV1.Secret,
+        coder: TableCoder = TableCoder(),
         part: (String) async throws -> CoreV1.Secret
     ) async throws -> RoutingTable {
         guard var bytes = head.data["table"] else { return RoutingTable() }
@@ -56,7 +55,7 @@ package enum PublishedTable {
             guard Self.digest(bytes) == head.data["digest"] else {
                 throw IngressError("read the routing table: its parts do not have its digest")
             }
-            return try JSONDecoder().decode(RoutingTable.self, from: Data(bytes))
+            return try coder.decode(bytes)
         }
     }
 

@@ -45,6 +45,25 @@ struct RoutingAction: Hashable, Codable, Sendable {
     /// The time for which the backend may be silent; nil: the default.
     var timeoutMilliseconds: Int?
     var retry: Retry?
+    var origin: RoutingOrigin?
+    /// The guards, which are added with `require(_:)`.
+    var guards: [RoutingGuard]?
+    /// The storage of `options`; nil while none is set, so that they take no room in the table.
+    var storedOptions: RoutingOptions?
+
+    var options: RoutingOptions {
+        get { self.storedOptions ?? RoutingOptions() }
+        set { self.storedOptions = newValue == RoutingOptions() ? nil : newValue }
+    }
+
+    /// The filter that accompanies guards. To a node of an earlier release, which does not see the guards, it is a list
+    /// of sources that admits nobody.
+    static let guardMark = Filter.allowSources(["guarded"])
+
+    mutating func require(_ check: RoutingGuard) {
+        if self.guards == nil { self.filters.append(Self.guardMark) }
+        self.guards = (self.guards ?? []) + [check]
+    }
 }
 
 /// A port of a Service, to whose endpoints requests go.
@@ -59,9 +78,24 @@ struct ServiceBackend: Hashable, Codable, Sendable {
         case tcp
     }
 
+    /// A DNS name or an IP address, which each node resolves, and a port.
+    struct External: Hashable, Codable, Sendable {
+        var host: String
+        var port: Int
+        /// The `namespace/name` of the Service that has this name in the cluster's DNS; its endpoints are used.
+        var service: String?
+    }
+
     var namespace: String
     var name: String
     /// The port's name, by which EndpointSlices know it.
     var port: String
     var scheme = Scheme.http
+    /// The destination that takes the place of endpoints, as for a Service of type ExternalName.
+    var external: External?
+    /// The cluster IP and port of a Service that wakes on request, at which connections wait while no pod is ready.
+    var wakeAddress: External?
+
+    /// True for the host of a URL, such as an authentication service's, which an Ingress of this cluster may serve.
+    var mayBeIngress: Bool { self.external != nil && self.name.isEmpty }
 }

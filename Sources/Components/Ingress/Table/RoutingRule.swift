@@ -22,6 +22,10 @@ struct RoutingRule: Hashable, Codable, Sendable {
         case query(name: String, value: String)
         case cookie(name: String, value: String)
         case pathSuffix(String)
+        /// These three match the whole value, and tell upper from lower case.
+        case pathPattern(RoutingPattern)
+        case headerPattern(name: String, RoutingPattern)
+        case queryPattern(name: String, RoutingPattern)
     }
 
     /// An action with its share of the requests.
@@ -39,6 +43,9 @@ struct RoutingRule: Hashable, Codable, Sendable {
     var choices: [Choice]
     /// The scopes whose narrower hosts the rule may serve: its namespace's and, for a route, its Gateway's.
     var scopes: [RoutingScope]?
+    /// A match on the start of the path, in any case, as in nginx. A host's patterns are tried in their order, before
+    /// its other rules. It replaces `path`, which remains as an approximation for nodes of earlier releases.
+    var pattern: RoutingPattern?
 }
 
 extension String {

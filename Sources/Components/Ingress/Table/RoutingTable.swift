@@ -10,6 +10,12 @@ package struct RoutingTable: Hashable, Codable, Sendable {
         var passthrough: [RoutingRule] = []
         /// The certificates. If several are for the same host, the first is served.
         var certificates: [Certificate] = []
+        /// The port to which clients connect, if this one is behind the Service of a Gateway that has its own address.
+        /// That Gateway has the port to itself, so `ownedHosts` do not apply.
+        var publicNumber: Int?
+
+        /// True if all connections are passed on by `passthrough`, without waiting for a server name.
+        var isTCP: Bool { !self.isTLS && !self.passthrough.isEmpty }
     }
 
     /// A certificate for a server name (SNI).
@@ -19,6 +25,15 @@ package struct RoutingTable: Hashable, Codable, Sendable {
         var keyPair: String
         /// The scopes whose narrower hosts the certificate may serve, as in `RoutingRule.scopes`.
         var scopes: [RoutingScope]?
+        var clients: ClientVerification?
+    }
+
+    /// The request for a client's certificate in the handshake. `RoutingGuard.clientCertificate` judges the result.
+    struct ClientVerification: Hashable, Codable, Sendable {
+        /// The CA certificates, as a key of `keyPairs`.
+        var authority: String
+        /// True if the handshake fails without a valid certificate.
+        var isRequired = false
     }
 
     /// A host that belongs to a namespace.
@@ -30,10 +45,17 @@ package struct RoutingTable: Hashable, Codable, Sendable {
 
     /// The ports, sorted by number.
     var ports: [Port] = []
-    /// Certificate chains with their private keys (PEM), by the `namespace/name` of their Secrets.
+    /// Certificate chains with their private keys (PEM), by the `namespace/name` of their Secrets; and CA
+    /// certificates, by a namespace and their digest.
     var keyPairs: [String: String] = [:]
+    /// The texts of `PasswordFile`s, by a namespace and their digest.
+    var passwords: [String: String]?
     /// The hosts that have an owner; nil if there are none, as in a table that an earlier release published.
     var ownedHosts: [OwnedHost]?
+    /// The settings of the proxies; nil in a table that an earlier release published.
+    var settings: HAProxySettings?
+    /// The addresses of all nodes, to which no external backend may lead.
+    var nodeAddresses: [String]?
 
     /// Adds to a port, which is opened if need be.
     mutating func edit(port number: Int, isTLS: Bool, _ change: (inout Port) -> Void) {

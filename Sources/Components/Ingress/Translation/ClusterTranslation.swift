@@ -19,25 +19,36 @@ struct ClusterTranslation: Sendable {
     let problems: [ObjectKey: [FieldProblem]]
     /// The objects of the Gateway API whose status is to change.
     let statuses: [GatewayTranslation.Update]
+    /// The Services of Gateways, with their EndpointSlices.
+    let gatewayObjects: [GatewayService.Objects]
     let memory: Memory
+    /// True if some Ingress is meant to be served over HTTPS.
+    let needsDefaultCertificate: Bool
 
     /// Translates the cluster. The time is proportional to the objects and the table, and can be seconds.
     init(world: World, documents: GatewayDocuments, ports: IngressPorts, memory: Memory, now: Instant) {
-        let services = ServiceDirectory(world)
+        let services = ServiceDirectory(world, domain: ports.domain)
         var gateways = GatewayTranslation(documents, world: world, ports: ports, services: services, now: now)
         var ingresses = IngressTranslation(world)
         var demand = TableDemand()
         gateways.ask(&demand)
         ingresses.ask(&demand)
+        demand.keyPairs[""] = Set(ports.defaultSecrets)
         var builder = TableBuilder(world: world, ports: ports, services: services, demand: demand, memory: memory)
-        self.addresses = Self.addresses(in: world, of: ports.nodes)
+        let nodes = world.list(CoreV1.Node.self).filter { node in
+            ports.nodes.matches(node.metadata.labels)
+                && node.status.conditions.contains { $0.type == .ready && $0.status == .true }
+        }
+        self.addresses = Self.poolAddresses(in: world) ?? Self.addresses(of: nodes)
         // Gateways come first: where both may use a host, a route wins over an Ingress with the same path.
-        gateways.add(to: &builder, addresses: self.addresses)
+        gateways.add(to: &builder, addresses: self.addresses, nodes: nodes)
         ingresses.add(to: &builder)
+        gateways.isolateListeners(in: &builder.table)
         self.table = builder.table
+        self.needsDefaultCertificate = ingresses.certificates.isWanted
         let unserved = Self.problem(withNodes: ports.nodes, in: world).map { [$0] } ?? []
         self.problems = ingresses.problems.mapValues { unserved + $0 }
-        self.statuses = gateways.statuses
+        (self.statuses, self.gatewayObjects) = (gateways.statuses, gateways.objects)
         self.memory = Memory(claims: builder.owners.claims, checks: builder.checks)
     }
 
@@ -50,14 +61,19 @@ struct ClusterTranslation: Sendable {
         return FieldProblem("NoIngressNode", at: "status.loadBalancer", text)
     }
 
+    /// Returns the addresses that the ingress has from the load balancers' pool; nil if it has none.
+    private static func poolAddresses(in world: World) -> [String]? {
+        let key = ObjectKey(namespace: PublishedTable.namespace, name: IngressNames.addressService)
+        guard let service = world.get(CoreV1.Service.self, key), BalancerAddressSource(of: service) == .pool,
+            !service.status.loadBalancer.ingress.isEmpty
+        else { return nil }
+        return service.status.loadBalancer.ingress.map(\.ip)
+    }
+
     /// Returns the addresses of the ready ingress nodes, preferring external ones; at most 16, as in a Gateway's
     /// status.
-    private static func addresses(in world: World, of selector: LabelSelector) -> [String] {
-        let serving = world.list(CoreV1.Node.self).filter { selector.matches($0.metadata.labels) }
-        let ready = serving.map(\.status).filter { status in
-            status.conditions.contains { $0.type == .ready && $0.status == .true }
-        }
-        let all = ready.flatMap { status in
+    private static func addresses(of nodes: [CoreV1.Node]) -> [String] {
+        let all = nodes.map(\.status).flatMap { status in
             let external = status.addresses.filter { $0.type == .externalIP }
             return external.isEmpty ? status.addresses.filter { $0.type == .internalIP } : external
         }

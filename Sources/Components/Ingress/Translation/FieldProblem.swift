@@ -15,6 +15,13 @@ struct FieldProblem: Error, Hashable, Sendable {
         self.message = "\(field): \(String(decoding: text.utf8.prefix(700), as: UTF8.self))"
     }
 
+    /// The same problem, for a guard without which an Ingress is not served.
+    var closing: FieldProblem {
+        var problem = self
+        problem.message += "; all requests get 503"
+        return problem
+    }
+
     static func unsupported(_ field: String, _ text: String) -> FieldProblem {
         FieldProblem("UnsupportedValue", at: field, text)
     }

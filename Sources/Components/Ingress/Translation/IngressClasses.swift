@@ -36,6 +36,11 @@ struct IngressClasses {
         return FieldProblem("IngressClassSubstituted", at: "spec.ingressClassName", text)
     }
 
+    /// True if the Ingress was written for ingress-nginx, as the name of its class tells.
+    static func isForNginx(_ ingress: NetworkingV1.Ingress) -> Bool {
+        Self.name(in: ingress)?.contains("nginx") == true
+    }
+
     private static func name(in ingress: NetworkingV1.Ingress) -> String? {
         ingress.metadata.annotations["kubernetes.io/ingress.class"] ?? ingress.spec.ingressClassName
     }

@@ -15,6 +15,8 @@ struct TableBuilder {
     static let bytesMax = 14_000_000
     /// The maximum size of an action in bytes, without its filters. Each action can be a backend of its own.
     static let actionBytes = 450
+    /// The factor by which an ExternalName can enlarge an action. A namespace that has one pays it for all its rules.
+    private static let externalFactor = 2
     static let pathBytesMax = 1024
     /// The charge for a key pair is its size, within this range. A larger one is refused.
     private static let keyPairBytes = 2500...(64 << 10)
@@ -24,6 +26,7 @@ struct TableBuilder {
     let owners: HostOwners
     var table = RoutingTable()
     private(set) var checks: KeyPairChecks
+    private var patternCosts: [HostPattern: Int] = [:]
     private var shares: FairShares<String>
     /// The Secrets that are asked for and exist, each read once.
     private var secrets: [ObjectKey: KeyPair] = [:]
@@ -39,6 +42,9 @@ struct TableBuilder {
     ) {
         (self.ports, self.services, self.checks) = (ports, services, memory.checks)
         self.checks.beginPass()
+        self.table.settings = ports.proxy
+        let addresses = world.list(CoreV1.Node.self).flatMap { $0.status.addresses.prefix(8) }
+        self.table.nodeAddresses = addresses.compactMap { IPAddress($0.address)?.description }.sorted()
         self.owners = HostOwners(demand.hosts, after: memory.claims)
         for key in Set(demand.keyPairs.values.joined()) {
             guard let data = world.get(CoreV1.Secret.self, key)?.data else { continue }
@@ -49,7 +55,9 @@ struct TableBuilder {
         }
         let charges = self.secrets.compactMapValues(Self.charge)
         let keyPairBytes = demand.keyPairs.mapValues { $0.reduce(0) { $0 + (charges[$1] ?? 0) } }
-        self.shares = FairShares(of: Self.bytesMax, among: demand.bytes.merging(keyPairBytes, uniquingKeysWith: +))
+        var bytes = demand.bytes
+        for namespace in services.externalNamespaces { bytes[namespace]? *= Self.externalFactor }
+        self.shares = FairShares(of: Self.bytesMax, among: bytes.merging(keyPairBytes, uniquingKeysWith: +))
         let ownedHosts = self.owners.ownedHosts
         self.table.ownedHosts = ownedHosts.isEmpty ? nil : ownedHosts
     }
@@ -63,7 +71,8 @@ struct TableBuilder {
                     + "for one object (\(Self.rulesPerObjectMax) in \(Self.bytesPerObjectMax) at most); split it up"
             )
         }
-        try self.reserve(bytes: size.bytes, for: namespace, at: "spec.rules")
+        let factor = self.services.externalNamespaces.contains(namespace) ? Self.externalFactor : 1
+        try self.reserve(bytes: factor * size.bytes, for: namespace, at: "spec.rules")
     }
 
     /// Takes bytes out of a namespace's share.
@@ -92,16 +101,45 @@ struct TableBuilder {
         return outcome?.pem ?? ""
     }
 
-    /// Serves a key pair for a host. This is the only way in which a key reaches the nodes.
+    /// Takes a pattern's cost out of its host's budget.
+    mutating func reserve(_ pattern: RoutingPattern, for host: HostPattern, at field: String) throws(FieldProblem) {
+        guard self.patternCosts[host, default: 0] + pattern.cost <= RoutingPattern.costPerHostMax else {
+            throw .unsupported(field, "the host has too many regular expressions; replace some with prefixes")
+        }
+        self.patternCosts[host, default: 0] += pattern.cost
+    }
+
+    /// Publishes CA certificates, for which the namespace pays once, and returns their key in the table.
+    mutating func authority(_ pem: String, for namespace: String, at field: String) throws(FieldProblem) -> String {
+        let attachment = try TableAttachment(authority: pem, of: namespace, at: field)
+        try self.attach(attachment, at: field)
+        return attachment.name
+    }
+
+    /// Returns the bytes charged for CA certificates.
+    static func charge(forAuthority pem: String) -> Int { Self.keyPairBytes.lowerBound + 2 * pem.utf8.count }
+
+    /// Publishes an attachment, unless the table has it already.
+    mutating func attach(_ attachment: TableAttachment, at field: String) throws(FieldProblem) {
+        let name = attachment.name
+        guard self.table.keyPairs[name] == nil, self.table.passwords?[name] == nil else { return }
+        try self.reserve(bytes: attachment.charge, for: attachment.namespace, at: field)
+        guard attachment.holdsPasswords else { return self.table.keyPairs[name] = attachment.text }
+        if self.table.passwords == nil { self.table.passwords = [:] }
+        self.table.passwords?[name] = attachment.text
+    }
+
+    /// Serves a key pair for a host.
     mutating func serve(
         _ keyPair: (secret: ObjectKey, pem: String),
         for host: HostPattern,
         port: Int,
-        scopes: [RoutingScope]
+        scopes: [RoutingScope],
+        clients: RoutingTable.ClientVerification? = nil
     ) {
         self.table.keyPairs["\(keyPair.secret)"] = keyPair.pem
         self.table.edit(port: port, isTLS: true) {
-            $0.certificates.append(.init(host: host, keyPair: "\(keyPair.secret)", scopes: scopes))
+            $0.certificates.append(.init(host: host, keyPair: "\(keyPair.secret)", scopes: scopes, clients: clients))
         }
     }
 

@@ -22,6 +22,13 @@ object Gateway 'gatewayClassName: web, listeners: [{name: grpc, port: 8000, prot
 object GRPCRoute 'parentRefs: [{name: web}], rules: [{backendRefs: [{name: web, port: 2379}]}]'
 k wait gateway/web --for condition=Programmed --timeout 140s >/dev/null; eventually call 8000
 eventually eval "k get grpcroute web -o jsonpath='{..reason}' | grep ."
+echo "== own address"
+apply '{apiVersion: gateway.networking.k8s.io/v1, kind: Gateway, metadata: {name: yard},
+    spec: {gatewayClassName: web, listeners: [{name: http, port: 8000, protocol: HTTP}]}}'
+k wait gateway/yard --for condition=Programmed --timeout 140s >/dev/null
+own=$(k get gateway yard -o jsonpath='{.status.addresses[0].value}'); [[ $own != *:* ]] || own=[$own]
+eventually curl -s -m 10 --noproxy '*' -o /dev/null -w '%{http_code}\n' "http://$own:8000"
+k delete gateway yard >/dev/null; k wait --for delete service/yard-martlet --timeout 140s >/dev/null
 
 echo "== under load"
 openssl ecparam -name prime256v1 > $D/curve

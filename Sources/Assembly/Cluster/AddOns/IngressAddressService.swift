@@ -1,0 +1,44 @@
+internal import Core
+internal import Ingress
+internal import KubernetesAPI
+internal import KubernetesClient
+internal import Wire
+
+/// The Service through which the ingress gets addresses from the load balancers' pool (`--ingress-addresses`).
+///
+/// The service proxy makes no rules for it. Its packets reach HAProxy on the node that holds the address, unchanged.
+struct IngressAddressService {
+    static let key = ObjectKey(namespace: PublishedTable.namespace, name: IngressNames.addressService)
+    private static let proxyLabel = "service.kubernetes.io/service-proxy-name"
+
+    /// The addresses to ask for: empty for any, and nil if there is to be no Service.
+    let addresses: [IPAddress]?
+    let ports: IngressPorts
+
+    /// Creates, corrects or deletes the Service. Annotations that somebody has added, such as a sharing key, stay.
+    func keep(_ client: KubernetesClient, cache: Informer<CoreV1.Service>) async throws {
+        guard let addresses = self.addresses else {
+            guard cache.get(Self.key)?.metadata.labels[Self.proxyLabel] == Self.key.name else { return }
+            try await client.delete(CoreV1.Service.self, namespace: Self.key.namespace, name: Self.key.name)
+            return
+        }
+        func corrected(_ found: CoreV1.Service) -> CoreV1.Service {
+            var service = found
+            (service.metadata.namespace, service.metadata.name) = (Self.key.namespace, Self.key.name)
+            service.metadata.labels[Self.proxyLabel] = Self.key.name
+            service.metadata.annotations["metallb.io/loadBalancerIPs"] = FamilyList.text(addresses).nonEmpty
+            (service.spec.type, service.spec.ipFamilyPolicy) = (.loadBalancer, .preferDualStack)
+            service.spec.externalTrafficPolicy = .cluster
+            service.spec.allocateLoadBalancerNodePorts = false
+            // Nothing would enforce them.
+            service.spec.loadBalancerSourceRanges = []
+            let numbers = [self.ports.http, self.ports.https].map { Int32($0) }
+            guard service.spec.ports.map(\.port) != numbers else { return service }
+            service.spec.ports = zip(["http", "https"], numbers).map { name, number in
+                CoreV1.ServicePort { ($0.name, $0.port) = (name, number) }
+            }
+            return service
+        }
+        try await DefaultObjects.keep(corrected(CoreV1.Service()), client, cache: cache, correct: corrected)
+    }
+}

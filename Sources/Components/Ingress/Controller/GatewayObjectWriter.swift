@@ -1,0 +1,79 @@
+internal import Documents
+internal import KubernetesAPI
+internal import KubernetesClient
+internal import Wire
+
+/// Keeps the objects that the controller makes for the Gateway API: Services, their EndpointSlices, and a class.
+struct GatewayObjectWriter {
+    let world: World
+    let client: KubernetesClient
+
+    /// Writes a slice if it differs from the one in the cache.
+    func write(_ slice: DiscoveryV1.EndpointSlice) async throws {
+        try await self.apply(slice) { $0.ports == slice.ports && $0.endpoints == slice.endpoints }
+    }
+
+    /// Writes a Service if it differs from the one in the cache.
+    func write(_ service: CoreV1.Service) async throws {
+        let wanted = service.spec
+        try await self.apply(service) { found in
+            let ports = Set(found.spec.ports.map { "\($0.name) \($0.numberAndProtocol)" })
+            return found.spec.type == wanted.type && found.spec.externalTrafficPolicy == wanted.externalTrafficPolicy
+                && ports == Set(wanted.ports.map { "\($0.name) \($0.numberAndProtocol)" })
+                && (wanted.loadBalancerIP.isEmpty || found.spec.loadBalancerIP == wanted.loadBalancerIP)
+        }
+    }
+
+    /// Returns the controller's objects of a type that no Gateway needs any more.
+    func leftovers<T: TypedMessage>(besides wanted: [T]) -> [T] {
+        let keys = Set(wanted.map { ObjectKey($0.objectMeta) })
+        return self.world.list(T.self).filter { object in
+            let metadata = object.objectMeta
+            return GatewayService.owns(metadata) && metadata.deletionTimestamp == nil
+                && !keys.contains(ObjectKey(metadata))
+        }
+    }
+
+    func delete<T: TypedMessage>(_ object: T) async throws {
+        var options = DeleteOptions()
+        options.uid = object.objectMeta.uid
+        try await self.client.delete(
+            T.self,
+            namespace: object.objectMeta.namespace,
+            name: object.objectMeta.name,
+            options
+        )
+    }
+
+    /// Creates a GatewayClass of ours, unless any has the name.
+    func keepClass(named name: String, as resource: GroupVersionResource) async throws {
+        guard self.world[resource][ObjectKey(name: name)] == nil else { return }
+        var request = APIRequest(.create, resource)
+        request.setBody(json: [
+            "apiVersion": .string("\(resource.group)/\(resource.version)"), "kind": "GatewayClass",
+            "metadata": ["name": .string(name)], "spec": ["controllerName": .string(IngressNames.controller)],
+        ])
+        _ = try await self.client.json(request)
+    }
+
+    /// Uses server-side apply, which keeps the fields that others have added, such as source ranges.
+    private func apply<T: TypedMessage>(_ object: T, unless isCurrent: (T) -> Bool) async throws {
+        let wanted = object.objectMeta
+        if let found = self.world.get(T.self, ObjectKey(wanted)), isCurrent(found) {
+            let (labels, annotations) = (found.objectMeta.labels, found.objectMeta.annotations)
+            let isComplete =
+                wanted.labels.allSatisfy { labels[$0] == $1 } && wanted.annotations.allSatisfy { annotations[$0] == $1 }
+            if isComplete, wanted.ownerReferences.allSatisfy(found.objectMeta.ownerReferences.contains) { return }
+        }
+        var options = WriteOptions()
+        (options.fieldManager, options.force) = (GatewayService.manager, true)
+        _ = try await self.client.patch(
+            T.self,
+            namespace: wanted.namespace,
+            name: wanted.name,
+            patchType: .apply,
+            bytes: object.json(),
+            options: options
+        )
+    }
+}

@@ -1,0 +1,42 @@
+internal import Core
+internal import KubernetesAPI
+internal import KubernetesClient
+internal import Linux
+internal import Wire
+
+/// The Ingresses whose authentication services have failed, which HAProxy notes in a map in its memory.
+struct AuthenticationFailures {
+    /// The map from each guard's `subject` to the last status.
+    static let file = "unanswered.map"
+    private static let interval = Duration.seconds(10)
+
+    let process: HAProxyProcess
+
+    /// Records the failures as events, until cancelled.
+    func report(to events: EventRecorder, clock: any WallClock) async {
+        while (try? await clock.sleep(for: Self.interval)) != nil {
+            // The driver reports it if HAProxy does not answer.
+            for (ingress, message) in (try? await self.take()) ?? [] {
+                events.record(ingress, .warning, reason: "AuthenticationUnavailable", message: message)
+            }
+        }
+    }
+
+    /// Returns the failures since the last call.
+    func take() async throws -> [(ingress: CoreV1.ObjectReference, message: String)] {
+        guard Files.exists("\(self.process.directory)/\(Self.file)") else { return [] }
+        let answer = try await self.process.run(commands: ["show map \(Self.file)", "clear map \(Self.file)"])
+        return answer.split(separator: "\n").compactMap { line in
+            let words = line.split(separator: " ")
+            guard words.count == 3 else { return nil }
+            let names = words[1].split(separator: "/", maxSplits: 3, omittingEmptySubsequences: false).map(String.init)
+            guard names.count == 4 else { return nil }
+            let ingress = CoreV1.ObjectReference {
+                ($0.apiVersion, $0.kind) = ("networking.k8s.io/v1", "Ingress")
+                ($0.namespace, $0.name, $0.uid) = (names[0], names[1], names[2])
+            }
+            let cause = words[2] == "504" ? "has not answered in time" : "has failed with status \(words[2])"
+            return (ingress, "metadata.annotations[\(names[3])]: the service \(cause), so that requests get 500")
+        }
+    }
+}

@@ -1,0 +1,95 @@
+/// The rules of a frontend that come before routing: they check a request, find its client, and set `txn.host` and
+/// `txn.path`. Every request pays for each of them, so a setting that is off adds none.
+struct RequestRules {
+    /// The file that lists the CIDRs of the trusted proxies.
+    static let trustedFile = "trusted.list"
+    /// The number of addresses at the end of `X-Forwarded-For` among which the client is sought.
+    private static let hopsMax = 5
+
+    let port: RoutingTable.Port
+    let settings: HAProxySettings
+
+    /// The rules for the frontend at which the port's connections arrive.
+    var connection: [String] {
+        guard self.settings.usesProxyProtocol else { return [] }
+        return ["tcp-request connection expect-proxy layer4 if { src -f \(Self.trustedFile) }"]
+    }
+
+    /// The rules for the port's HTTP frontend.
+    var lines: [String] {
+        let rules =
+            self.forwarding + Self.checks + ["set-var(txn.host) req.fhdr(host),field(1,:/),rtrim(.),lower"]
+            + Self.pathNormalization
+        // The address is formatted once for a connection, and not twice for each request.
+        let opening = ["option accept-invalid-http-request", "tcp-request session set-var-fmt(sess.client) %[src]"]
+        return opening + (self.settings.logsAccess ? AccessLog.requestLines : [])
+            + rules.map { "http-request \($0)" }
+    }
+
+    private static let checks = [
+        // HAProxy admits raw bytes in a query only together with invalid field names, which can smuggle requests.
+        #"deny deny_status 400 if { req.hdr_names(:) -m reg '[^-\w:!#$%&\x27*+.^`|~]' }"#,
+        // An endpoint may lead back here (RFC 8586).
+        "return status 508 if { req.hdr_cnt(cdn-loop) gt 8 }", "add-header cdn-loop martlet",
+    ]
+
+    /// Leaves one trustworthy value in each `X-Forwarded-*` field.
+    private var forwarding: [String] {
+        let (scheme, number) = (self.port.isTLS ? "https" : "http", self.port.publicNumber ?? self.port.number)
+        let source = self.settings.trustsForwardedHeaders ? "%[src]" : "%[var(sess.client)]"
+        let client = ["set-header x-forwarded-for \(source)", "set-header x-real-ip \(source)", "del-header forwarded"]
+        let host = "set-header x-forwarded-host %[req.fhdr(host)]"
+        guard self.settings.trustsForwardedHeaders else {
+            return client + ["set-header x-forwarded-proto \(scheme)", "set-header x-forwarded-port \(number)", host]
+        }
+        let isTrusted = "{ var(txn.hops) -m found }"
+        func sent(_ name: String) -> String { "req.hdr(x-forwarded-\(name),1)" }
+        return Self.clientSearch + client + [
+            "set-var(txn.scheme) \(sent("proto")),lower if \(isTrusted) { \(sent("proto")) -i http https }",
+            "set-var(txn.port) int(80) if { var(txn.scheme) -m str http }",
+            "set-var(txn.port) int(443) if { var(txn.scheme) -m str https }",
+            "set-var(txn.port) \(sent("port")) if \(isTrusted) { \(sent("port")) -m reg '^[0-9]{1,5}$' }",
+            "set-header x-forwarded-proto %[var(txn.scheme,\(scheme))]",
+            "set-header x-forwarded-port %[var(txn.port,\(number))]",
+            "\(host) unless \(isTrusted) { \(sent("host")) -m found }",
+        ]
+    }
+
+    /// Sets `src` to the last address of `X-Forwarded-For` that is not a trusted proxy's. The client may have written
+    /// all that stands before it. `txn.hops` counts the trusted proxies.
+    private static let clientSearch: [String] = {
+        let start = [
+            "set-var(txn.hops) int(1) if { src -f \(Self.trustedFile) }",
+            // Commas between quotes do not separate values, so a client's quote would hide what a proxy has appended.
+            #"deny deny_status 400 if { var(txn.hops) -m found } { req.fhdr(x-forwarded-for) -m sub '"' }"#,
+        ]
+        return start
+            + (1...Self.hopsMax).flatMap { hop in
+                let (address, isNext) = ("req.hdr_ip(x-forwarded-for,-\(hop))", "if { var(txn.hops) -m int \(hop) }")
+                return [
+                    "set-src \(address) \(isNext)",
+                    "set-var(txn.hops) int(\(hop + 1)) \(isNext) { \(address) -f \(Self.trustedFile) }",
+                ]
+            }.dropLast()
+    }()
+
+    /// Sets `txn.path`, by which rules match, so that no other spelling of a path gets around the rule that guards it.
+    ///
+    /// The backend gets the path in the normal form of RFC 3986 §6.2.2. Repeated and encoded slashes count as one slash
+    /// for matching alone, as in nginx: some backends tell them apart. Most paths have nothing to normalize.
+    private static let pathNormalization: [String] = {
+        let dots = ["normalize-uri path-strip-dot", "normalize-uri path-strip-dotdot full"]
+        // The query is put aside, or it would be decoded too. Without `strict`, HAProxy 2.6 takes a `percent-` step
+        // that has a condition for `path-merge-slashes`.
+        let sent = ["set-pathq %[path]", "normalize-uri percent-decode-unreserved strict"] + dots
+        let matched =
+            ["set-path %[path,regsub(%2f,/,gi)]", "normalize-uri percent-to-uppercase strict"]
+            + ["normalize-uri path-merge-slashes"] + dots
+        let (isOdd, invalid) = (" if { var(txn.query) -m found }", "[^!-~]|#")
+        return [
+            "set-var(txn.query) pathq,regsub(^[^?]*,) if { path -m reg '/[/.]|%|\(invalid)' }",
+            "deny deny_status 400\(isOdd) { path -m reg '\(invalid)' }",
+        ] + (sent + ["set-var(txn.sent) path"] + matched).map { $0 + isOdd }
+            + ["set-var(txn.path) path", "set-pathq %[var(txn.sent)]%[var(txn.query)]" + isOdd]
+    }()
+}

@@ -1,0 +1,81 @@
+import Core
+import Linux
+import Testing
+
+@testable import Ingress
+
+/// The verdicts on annotations. Their effects are tried with HAProxy, in `RoutingTests`.
+struct AnnotationTests {
+    private static func read(_ nginx: [String: String]) -> IngressAnnotations {
+        let pairs = nginx.map { ("nginx.ingress.kubernetes.io/" + $0, $1) }
+        return IngressAnnotations(Dictionary(uniqueKeysWithValues: pairs), namespace: "default")
+    }
+
+    @Test(arguments: [
+        ["auth-type": "digest"], ["auth-type": "basic", "auth-secret": "other/users"], ["auth-secret": "users"],
+        ["auth-url": "http://$http_x_server/"], ["auth-url": "http://127.0.0.1:10248"], ["auth-signin": "/login"],
+        ["auth-tls-verify-client": "on"], ["auth-tls-secret": "ca", "auth-tls-match-cn": "("],
+        ["proxy-ssl-verify": "on"],
+        ["denylist-source-range": "everybody"], ["router.entrypoints": "internal"],
+        ["router.middlewares": "default-redirect-https@kubernetescrd,default-login-redirect@kubernetescrd"],
+        ["server-snippet": "location /x{deny all;}"], ["configuration-snippet": "return  '444';"],
+        ["configuration-snippet": "if ($cookie_id = '') { return 302 /login; }"],
+        ["configuration-snippet": "add_header a 'b"],
+    ])
+    func aGuardThatCannotBeCarriedOutClosesTheIngress(nginx: [String: String]) {
+        let annotations = Self.read(nginx)
+        #expect(annotations.isClosed && annotations.problems.first?.message.hasSuffix("all requests get 503") == true)
+    }
+
+    @Test(arguments: [
+        ["proxy-body-size": "9223372036854775807g"], ["limit-rps": "-1"], ["ssl-redirect": "yes"], ["app-root": "app"],
+        ["permanent-redirect": "https://$secret"], ["server-alias": "~^x"], ["custom-http-errors": "404"],
+        ["configuration-snippet": "if ($a) { add_header X-Frame-Options deny; }"], ["unheard-of": ""],
+    ])
+    func anyOtherMistakeIsOnlyReported(nginx: [String: String]) {
+        let annotations = Self.read(nginx)
+        #expect(!annotations.isClosed && annotations.verdicts.map(\.outcome) == [.refused])
+    }
+
+    @Test(arguments: [
+        "(", ")", "[", "[z-a]", "a**", "a{2,1}", #"(a)\1"#, "(?<=a)", "(*UTF)", "(?R)", "((a){99}){99}", #"\"#,
+    ])
+    func aPatternOutsideTheSubsetIsRefused(text: String) { #expect(RoutingPattern(rawValue: text) == nil) }
+
+    @Test func onlyAmbiguousRepetitionsAreWarnedOf() {
+        let texts = ["(a+)+", "(a|aa)*", "(.*a){9}", "(/[^/]+)*", "/a(/|$)(.*)", "(/.*)?"]
+        #expect(texts.filter { RoutingPattern(rawValue: $0)?.isAmbiguous != false } == Array(texts.prefix(3)))
+    }
+
+    @Test func slowHashesAreLeftOut() {
+        let file = PasswordFile("a:$2y$13$x\nb:$6$rounds=999999$x$y\nc:clear\nd:$2y$10$x\n")
+        #expect(file.users.map(\.name) == ["d"] && file.flaws == 3 && file.charge > 250_000)
+    }
+
+    /// Such a node sees only the filters, and a list without a valid CIDR admits nobody.
+    @Test func aNodeOfAnEarlierReleaseRefusesGuardedRequests() throws {
+        var scene = try Scene()
+        try scene.serve("web.test/admin/v[0-9]", ["auth-url": "http://b.default.svc"])
+        let rule = try #require(scene.translate().table.ports.first?.rules.first)
+        #expect(rule.path == .prefix("/admin") && rule.choices.map(\.action.filters) == [[.allowSources(["guarded"])]])
+    }
+
+    @Test func theGuidesTableOfChartsIsTrue() throws {
+        let root = #filePath.split(separator: "/").dropLast(3).joined(separator: "/")
+        let page = String(decoding: try Files.read("/\(root)/Sources/Guide.docc/IngressCharts.md"), as: UTF8.self)
+        let rows = page.split(separator: "\n").filter { $0.hasPrefix("| ") && $0.contains("`") }
+        #expect(rows.count >= 30)
+        for cells in rows.map({ $0.split(separator: "|") }) {
+            var (nginx, outcomes): ([String: String], [String: AnnotationVerdict.Outcome]) = ([:], [:])
+            for (cell, outcome) in zip(cells.dropFirst(), [AnnotationVerdict.Outcome.honoured, .harmless, .refused]) {
+                for code in cell.split(separator: "`") where code.contains(": ") {
+                    let name = String(code.prefix { $0 != ":" })
+                    (nginx[name], outcomes[name]) = (String(code.dropFirst(name.count + 2)), outcome)
+                }
+            }
+            let annotations = Self.read(nginx)
+            #expect(annotations.verdicts.map(\.outcome) == outcomes.keys.sorted().map { outcomes[$0] }, "\(cells[0])")
+            #expect(annotations.isClosed == cells[3].contains("503"), "\(cells[0])")
+        }
+    }
+}

@@ -1,0 +1,40 @@
+import Documents
+import KubernetesAPI
+import KubernetesClient
+import Testing
+import Wire
+
+@testable import Ingress
+
+extension Scene {
+    /// Sets the statuses of objects, by their names.
+    mutating func store(_ statuses: [String: JSONValue]) throws {
+        self.documents = try self.documents.map { document in
+            var object = try #require(document.json.object)
+            object["status"] = statuses[document.key.name]?.sorted ?? object["status"]
+            return try GatewayDocument(document.kind, json: .object(object))
+        }
+    }
+
+    /// Stores statuses and Services until nothing changes. The outcome has the statuses of all objects.
+    ///
+    /// The n-th Service gets the ClusterIP `10.96.0.n`, and the node ports from `30000 + 10 n` on.
+    @discardableResult
+    mutating func settle() throws -> Outcome {
+        for _ in 0..<2 {
+            let outcome = self.pass()
+            try self.store(outcome.statuses)
+            for (number, var service) in zip(1..., outcome.whole.gatewayObjects.map(\.service)) {
+                (service.spec.clusterIPs, service.spec.ipFamilies) = (["10.96.0.\(number)"], [.ipv4])
+                for index in service.spec.ports.indices {
+                    service.spec.ports[index].nodePort = Int32(30_000 + 10 * number + index)
+                }
+                self.world.insert(service)
+            }
+        }
+        var outcome = self.pass()
+        #expect(outcome.statuses.isEmpty)
+        for document in self.documents { outcome.statuses[document.key.name] = document.json["status"] }
+        return outcome
+    }
+}
