@@ -1,5 +1,6 @@
 internal import Core
 package import KubernetesAPI
+internal import KubernetesClient
 internal import Synchronization
 internal import Wire
 
