@@ -245,7 +245,7 @@ bench-cluster: peers release ## Print what nodes cost to start and join, the pod
 	$(call install,iperf3 iputils-ping)
 	$(SUDO) Tests/Benchmarks/cluster.sh .build/release/martlet $(NODES)
 
-bench-network: peers release ## Print the costs of Services (beside those of KUBE_PROXY=path), policies, DNS and ingress; QUICK=1 for a short look.
+bench-network: peers release ## Print the costs of Services (beside those of KUBE_PROXY=path), policies, DNS, ingress and waking; QUICK=1 for a short look.
 	$(call install,python3 openssl dnsperf dnsmasq-base)
 	$(SUDO) env QUICK=$(QUICK) KUBE_PROXY=$(KUBE_PROXY) Tests/Benchmarks/network.sh .build/release/martlet $(PARTS)
 

@@ -1,5 +1,5 @@
 #!/bin/bash
-# `make bench-network`: the service proxy, then policies, DNS and ingress, in namespaces of this machine.
+# `make bench-network`: the service proxy, then policies, DNS, ingress and waking, in namespaces of this machine.
 # Usage: network.sh MARTLET [PART...]. QUICK=1 for a short look; KUBE_PROXY=path puts kube-proxy's two modes beside ours.
 set -uo pipefail
 export PATH=$PATH:/usr/sbin:/sbin
@@ -50,7 +50,7 @@ measure() {
 
 if [ $$ = 1 ]; then links=0; services; exit 0; fi
 status=0 parts=${*:2}
-for part in ${parts:-services policy dns ingress}; do
+for part in ${parts:-services policy dns ingress wake}; do
     echo "== $part"
     if [ $part = services ]; then
         unshare --mount --net --pid --fork --mount-proc --kill-child "$BASH" "$0" $M

@@ -173,7 +173,7 @@ package final class SleepController: Controller {
         }
     }
 
-    private static func readiness(of node: CoreV1.Node) -> CoreV1.ConditionStatus {
+    private static func readiness(of node: CoreV1.Node) -> MetaV1.ConditionStatus {
         node.status.conditions.first { $0.type == .ready }?.status ?? .unknown
     }
 }

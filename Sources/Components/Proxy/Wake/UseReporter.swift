@@ -21,7 +21,8 @@ final class UseReporter: Sendable {
 
     /// Sets the report. Nil withdraws it, which keeps all workloads from going to sleep.
     func set(_ report: String?) {
-        if self.state.withLock({ exchange(&$0, with: (report, true)) != (report, true) }) { self.wakeup.signal() }
+        let former = self.state.withLock { exchange(&$0, with: (report, true)) }
+        if !former.isSet || former.report != report { self.wakeup.signal() }
     }
 
     /// Writes the reports until cancelled. Before the first one it makes no request, and has no timer.
