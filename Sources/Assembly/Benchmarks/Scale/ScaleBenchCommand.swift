@@ -20,7 +20,9 @@ struct ScaleBenchCommand: AsyncParsableCommand {
     @Option(help: "Number of hollow nodes.") var nodes = 5000
     @Option(help: "Number of API servers on one of Debian's etcd; by default one with the built-in store.")
     var apiServers: Int?
-    @Option(help: "Most pods that are created in a second while the cluster is built.") var podRate = 100
+    @Option(help: "Percentage of the pods that are stored before the scheduler and the controllers start.")
+    var storedPercent = 98
+    @Option(help: "Most pods that are created in a second while the rest is rolled out.") var podRate = 100
     @Option(help: "Pods that are deleted, and so replaced, in a second at full size.") var churn = 10
     @Option(help: "Seconds between two renewals of a node's Lease.") var leaseSeconds = 10
     @Option(help: "Seconds between two reports of a node's status.") var statusSeconds = 300
@@ -32,6 +34,7 @@ struct ScaleBenchCommand: AsyncParsableCommand {
         guard numbers.allSatisfy((1...30_000).contains), (0...30_000).contains(self.churn) else {
             throw ValidationError("nodes, rates and seconds are numbers from 1 to 30,000; only --churn may be 0")
         }
+        guard (0...100).contains(self.storedPercent) else { throw ValidationError("--stored-percent is from 0 to 100") }
         guard (1...9).contains(self.apiServers ?? 1) else { throw ValidationError("--api-servers is from 1 to 9") }
     }
 
@@ -44,7 +47,6 @@ struct ScaleBenchCommand: AsyncParsableCommand {
         }
         let store: APIBenchServer.Storage = self.apiServers.map { .etcd(apiServers: $0) } ?? .large
         try await APIBenchServer.with(port: self.port, store: store, logger: logger) { server in
-            _ = (try server.startScheduler(), try server.startControllers())
             let first = try ClientConfiguration(ClientFlags.connection(server.kubeconfig), userAgent: "martlet-bench")
             let servers = (0..<(self.apiServers ?? 1)).map { number in
                 var configuration = first
@@ -52,14 +54,14 @@ struct ScaleBenchCommand: AsyncParsableCommand {
                 return configuration
             }
             let client = try KubernetesClient(first, logger: logger)
-            let load = ScaleLoad(
-                options: self,
-                client: client,
-                servers: servers,
-                record: ScaleRecord(processes: server.processes.map { ($0.name, ProcessMeter(pid: $0.pid)) }),
-                logger: logger
-            )
-            try await client.shutdown { try await load.run() }
+            let load = ScaleLoad(options: self, client: client, servers: servers, record: ScaleRecord(), logger: logger)
+            load.record.begin(with: server.processes)
+            try await client.shutdown {
+                try await load.run {
+                    _ = (try server.startScheduler(), try server.startControllers())
+                    load.record.begin(with: server.processes)
+                }
+            }
             for process in server.processes { try process.check() }
         }
     }

@@ -25,7 +25,9 @@ struct ScaleLoad: Sendable {
     /// The number of Deployments, each of which has a Service.
     private var applications: Int { self.options.nodes * 2 }
 
-    func run() async throws {
+    /// - Parameter startControllers: starts the scheduler and the controllers, and is called once.
+    func run(startControllers: () throws -> Void) async throws {
+        let stored = self.applications * self.options.storedPercent / 100
         try await withThrowingTaskGroup(of: Void.self) { group in
             group.addPart("progress") { try await Self.every(.seconds(10)) { self.record.printProgress() } }
             group.addPart("nodes") { try await self.runNodes() }
@@ -33,8 +35,17 @@ struct ScaleLoad: Sendable {
                 try await Self.wait(for: "all nodes", within: .seconds(300 + self.options.nodes)) {
                     self.record.nodeCount == self.options.nodes
                 }
-                try await self.rollOut()
-                self.record.endPhase("Building the cluster")
+                try await self.createNamespaces()
+                try await APILoad.spread(over: 8, count: stored) { number, _ in try await self.store(number) }
+                self.record.endPhase("Storing the objects")
+            }
+            try await group.next()
+            try startControllers()
+            group.addTask {
+                try await self.waitUntilAvailable(stored)
+                self.record.endPhase("Starting the scheduler and the controllers")
+                try await self.rollOut(stored..<self.applications)
+                self.record.endPhase("Rolling out the rest")
                 try await self.keepBusy()
                 self.record.endPhase("At full size")
             }
@@ -80,22 +91,65 @@ struct ScaleLoad: Sendable {
         }
     }
 
-    private func rollOut() async throws {
-        var namespaces: [String] = []
-        let start = ContinuousClock.now
-        for number in 0..<self.applications {
-            let (namespace, pods) = ("scale-\(number / Self.applicationsPerNamespace)", number * Self.replicas)
-            if namespaces.last != namespace {
-                namespaces.append(namespace)
-                try await self.create(CoreV1.Namespace.self, ["metadata": ["name": .string(namespace)]])
-            }
-            try await Task.sleep(until: start + .seconds(pods) / self.options.podRate)
-            try await Self.wait(for: "pods to start") { pods - self.record.podCount < Self.startingMax }
-            try await self.createApplication("app-\(number)", in: namespace)
+    private static func namespace(of application: Int) -> String {
+        "scale-\(application / Self.applicationsPerNamespace)"
+    }
+
+    private var namespaces: [String] {
+        stride(from: 0, to: self.applications, by: Self.applicationsPerNamespace).map(Self.namespace(of:))
+    }
+
+    private func createNamespaces() async throws {
+        for name in self.namespaces.map(JSONValue.string) {
+            try await self.create(CoreV1.Namespace.self, ["metadata": ["name": name]])
+            try await self.create(CoreV1.ServiceAccount.self, ["metadata": ["name": "default", "namespace": name]])
         }
-        try await Self.wait(for: "the last pods") { self.record.podCount >= self.applications * Self.replicas }
-        for namespace in namespaces {
-            try await Self.wait(for: "the controllers in \(namespace)", checkingEvery: .seconds(1)) {
+    }
+
+    /// Creates an application with the ReplicaSet and the bound pods that the control plane would give it, at a
+    /// fraction of the cost.
+    private func store(_ number: Int) async throws {
+        let deployment = try await self.createApplication(number)
+        var set = AppsV1.ReplicaSet()
+        (set.spec.replicas, set.spec.template) = (deployment.spec.replicas, deployment.spec.template)
+        set.spec.template.metadata.labels["pod-template-hash"] = "stored"
+        let template = set.spec.template
+        func metadata(under owner: MetaV1.ObjectMeta, kind: String) -> MetaV1.ObjectMeta {
+            var metadata = template.metadata
+            (metadata.namespace, metadata.generateName) = (owner.namespace, owner.name + "-")
+            metadata.ownerReferences = [
+                MetaV1.OwnerReference {
+                    ($0.apiVersion, $0.kind, $0.name, $0.uid) = ("apps/v1", kind, owner.name, owner.uid)
+                    ($0.controller, $0.blockOwnerDeletion) = (true, true)
+                }
+            ]
+            return metadata
+        }
+        set.spec.selector = MetaV1.LabelSelector { $0.matchLabels = template.metadata.labels }
+        set.metadata = metadata(under: deployment.metadata, kind: "Deployment")
+        set = try await self.record.measure(.create) { try await self.client.create(set) }
+        var pod = CoreV1.Pod()
+        (pod.metadata, pod.spec) = (metadata(under: set.metadata, kind: "ReplicaSet"), template.spec)
+        for replica in 0..<Self.replicas {
+            pod.spec.nodeName = HollowCluster.nodeName((number * Self.replicas + replica) % self.options.nodes)
+            try await self.record.measure(.create) { try await self.client.create(pod) }
+        }
+    }
+
+    private func rollOut(_ numbers: Range<Int>) async throws {
+        let start = ContinuousClock.now
+        for (index, number) in numbers.enumerated() {
+            try await Task.sleep(until: start + .seconds(index * Self.replicas) / self.options.podRate)
+            try await self.createApplication(number)
+        }
+        try await self.waitUntilAvailable(numbers.upperBound)
+    }
+
+    private func waitUntilAvailable(_ applications: Int) async throws {
+        try await Self.wait(for: "the last pods") { self.record.podCount >= applications * Self.replicas }
+        for namespace in self.namespaces {
+            let what = "the controllers in \(namespace)"
+            try await Self.wait(for: what, within: .seconds(1800), checkingEvery: .seconds(2)) {
                 let deployments = try await self.client.list(AppsV1.Deployment.self, namespace: namespace).items
                 let slices = try await self.client.list(DiscoveryV1.EndpointSlice.self, namespace: namespace).items
                 return deployments.allSatisfy { Int($0.status.availableReplicas) == Self.replicas }
@@ -104,19 +158,23 @@ struct ScaleLoad: Sendable {
         }
     }
 
-    private func createApplication(_ name: String, in namespace: String) async throws {
-        let labels: JSONValue = ["app": .string(name)]
-        let metadata: JSONValue = ["name": .string(name), "namespace": .string(namespace)]
+    @discardableResult
+    private func createApplication(_ number: Int) async throws -> AppsV1.Deployment {
+        try await Self.wait(for: "pods to start") { number * Self.replicas - self.record.podCount < Self.startingMax }
+        let name = JSONValue.string("app-\(number)")
+        let labels: JSONValue = ["app": name]
+        let metadata: JSONValue = ["name": name, "namespace": .string(Self.namespace(of: number))]
         let service: JSONValue = ["selector": labels, "ports": [["port": 80]]]
         let deployment: JSONValue = [
             "replicas": .integer(Int64(Self.replicas)), "selector": ["matchLabels": labels],
             "template": ["metadata": ["labels": labels], "spec": HollowCluster.podSpec()],
         ]
         try await self.create(CoreV1.Service.self, ["metadata": metadata, "spec": service])
-        try await self.create(AppsV1.Deployment.self, ["metadata": metadata, "spec": deployment])
+        return try await self.create(AppsV1.Deployment.self, ["metadata": metadata, "spec": deployment])
     }
 
-    private func create<Object: TypedMessage>(_ type: Object.Type, _ json: JSONValue) async throws {
+    @discardableResult
+    private func create<Object: TypedMessage>(_ type: Object.Type, _ json: JSONValue) async throws -> Object {
         try await self.record.measure(.create) { try await self.client.create(Object(json: json.encoded)) }
     }
 

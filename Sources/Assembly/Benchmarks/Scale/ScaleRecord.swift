@@ -23,7 +23,7 @@ final class ScaleRecord: Sendable {
 
     private struct Phase {
         let start = ContinuousClock.now
-        var usedBefore: [Duration]
+        var usedBefore: [Duration] = []
         var latencies: [Request: Samples] = [:]
         var failures: [Request: Int] = [:]
         var lastFailure: String?
@@ -34,15 +34,18 @@ final class ScaleRecord: Sendable {
     let nodes = Atomic(0)
     /// The pods that were reported Running, and not deleted.
     let pods = Mutex<[ObjectKey]>([])
-    private let processes: [(name: String, meter: ProcessMeter)]
-    private let phase: Mutex<Phase>
+    private let meters = Mutex<[(name: String, meter: ProcessMeter)]>([])
+    private let phase = Mutex(Phase())
     private let console = Console()
 
-    init(processes: [(name: String, meter: ProcessMeter)]) {
-        self.processes = processes
-        self.phase = Mutex(Phase(usedBefore: processes.map { $0.meter.processorTime() }))
+    /// Begins a phase in which these processes are measured.
+    func begin(with processes: [ServerProcess]) {
+        let meters = processes.map { (name: $0.name, meter: ProcessMeter(pid: $0.pid)) }
+        self.meters.withLock { $0 = meters }
+        self.phase.withLock { $0 = Phase(usedBefore: meters.map { $0.meter.processorTime() }) }
     }
 
+    private var processes: [(name: String, meter: ProcessMeter)] { self.meters.withLock { $0 } }
     var nodeCount: Int { self.nodes.load(ordering: .relaxed) }
     var podCount: Int { self.pods.withLock { $0.count } }
 
