@@ -62,10 +62,12 @@ import Wire
             for bytes: Int64 in [128 << 20, 32 << 20] {
                 let resize = CRI.UpdateContainerResourcesRequest {
                     ($0.containerId, $0.linux.memoryLimitInBytes) = (second.id, bytes)
+                    ($0.linux.cpuQuota, $0.linux.cpuPeriod) = (bytes >> 10, 100_000)
                 }
                 _ = try await runtime.client.call(CRI.RuntimeService.updateContainerResources, resize)
                 let read = "cd /sys/fs/cgroup; busybox cat memory.max memory/memory.limit_in_bytes"
-                #expect(try await runtime.exec(second.id, read).output == "\(bytes)\n")
+                let output = try await runtime.exec(second.id, read + " cpu.max cpu/cpu.cfs_quota_us").output
+                #expect(output.hasPrefix("\(bytes)\n\(bytes >> 10)"))
                 #expect(try self.takeCalls(runtime) == ["crun exec"], "a resize takes no process")
             }
 

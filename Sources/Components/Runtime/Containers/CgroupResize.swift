@@ -3,11 +3,18 @@ internal import Wire
 
 /// The writes to a container's cgroup that make up a plain resize. They take a fraction of the time of `crun update`.
 struct CgroupResize {
+    /// The CFS period that the kernel gives a new cgroup.
+    private static let defaultPeriodMicroseconds: Int64 = 100_000
+
     /// The files and their values, in an order that the kernel accepts.
     private(set) var writes: [(file: String, value: Int64)] = []
 
-    /// Returns nil if the OCI runtime has to do it: for anything but other values of the limits that a container has.
+    /// Returns nil if the OCI runtime has to do it: for anything but a first CPU limit, or other values of the limits
+    /// that a container has.
     init?(from old: CRI.LinuxContainerResources, to new: CRI.LinuxContainerResources, isUnified: Bool) {
+        var old = old
+        if old.cpuQuota <= 0, new.cpuQuota > 0 { old.cpuQuota = .max }
+        if old.cpuPeriod == 0, new.cpuPeriod > 0 { old.cpuPeriod = Self.defaultPeriodMicroseconds }
         guard old.cpuPeriod == new.cpuPeriod, old.cpusetCpus == new.cpusetCpus, old.cpusetMems == new.cpusetMems,
             old.unified == new.unified, old.hugepageLimits == new.hugepageLimits,
             [old, new].allSatisfy({ $0.memorySwapLimitInBytes == $0.memoryLimitInBytes }),

@@ -79,9 +79,9 @@ final class WatchCache: Sendable {
     /// The time for which further changes are gathered after many watchers were woken; nil after a few.
     ///
     /// Each woken watcher costs a task switch and a system call, whether it has one event to send or many. The pause is
-    /// of the order of that work, behind which the next change would have to queue anyway.
+    /// about three times that work, so that a busy resource leaves most of a core to the writers.
     static func pause(afterWaking watchers: Int) -> Duration? {
-        watchers < 64 ? nil : min(.microseconds(25) * watchers, .milliseconds(50))
+        watchers < 64 ? nil : min(.microseconds(60) * watchers, .milliseconds(50))
     }
 
     /// Adds changes to the window and wakes the interested watchers. A progress notification wakes all of them.
