@@ -210,6 +210,15 @@ struct WatchTests {
         }
     }
 
+    @Test func aWatchThatNothingConcernsGetsABookmarkBeforeItsTimeout() async throws {
+        try await TestServer.run { server in
+            let version = try await self.put(server, "a")
+            let query = "?watch=1&labelSelector=a%3Db&allowWatchBookmarks=true&timeoutSeconds=4&resourceVersion="
+            var events = try await WatchedEvents(server, self.configMaps + query + version)
+            #expect(try await events.next()["type"] == "BOOKMARK")
+        }
+    }
+
     @Test func compactedRevisionsAreExpired() async throws {
         try await TestServer.run { server in
             let old = try await self.put(server, "a")

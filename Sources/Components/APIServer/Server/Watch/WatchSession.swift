@@ -21,6 +21,8 @@ struct WatchSession: Sendable {
     }
 
     private static let bookmarkInterval = Duration.seconds(55)
+    /// How long before its timeout a watch gets a last bookmark, as from kube-apiserver.
+    private static let lastBookmarkLead = Duration.seconds(2)
     /// The size from which gathered events are written, so that a slow client holds up the encoding of more.
     private static let gatheredBytesMax = 64 * 1024
 
@@ -59,10 +61,11 @@ struct WatchSession: Sendable {
 
     /// Writes the stream; returns when the client's time is over, throws when the client is gone.
     mutating func run(from start: Start, _ stream: any ResponseStream) async throws {
+        let lastBookmark = self.clock.steady() + (self.options.timeout - Self.lastBookmarkLead)
         do {
             try await self.tell(start, stream)
             if start.marksInitialEnd { try await self.bookmark(start.cursor, stream, endsInitial: true) }
-            try await self.follow(from: start.cursor, stream)
+            try await self.follow(from: start.cursor, lastBookmark: lastBookmark, stream)
         } catch is WatchCache.Ended {
             // The events sent so far are the complete response.
         } catch is WatchCache.Expired {
@@ -86,19 +89,30 @@ struct WatchSession: Sendable {
         }
     }
 
-    private mutating func follow(from start: Int64, _ stream: any ResponseStream) async throws {
+    private mutating func follow(from start: Int64, lastBookmark: Instant, _ stream: any ResponseStream) async throws {
         var cursor = try await self.catchUp(from: start, stream)
         var bookmarked = self.clock.steady()
         let interest = WatchInterest(self.selector, conditions: self.conditions, of: self.call)
+        let session = self
+        async let _ = session.wake(interest, at: lastBookmark)
         while true {
             let batch = try await self.watchCache.next(after: cursor, interest, isForClient: true)
             try await self.tell(batch.events, stream)
             cursor = batch.revision
             let now = self.clock.steady()
-            guard self.options.allowsBookmarks, now - bookmarked > Self.bookmarkInterval else { continue }
+            let isDue = now - bookmarked > Self.bookmarkInterval || (bookmarked < lastBookmark && lastBookmark <= now)
+            guard self.options.allowsBookmarks, isDue else { continue }
             bookmarked = now
             try await self.bookmark(cursor, stream, endsInitial: false)
         }
+    }
+
+    /// Wakes a watcher that most changes pass by, for its last bookmark. Without that, its next watch would have to
+    /// read up to a minute of changes that do not concern it.
+    private func wake(_ interest: WatchInterest, at time: Instant) async throws {
+        guard self.options.allowsBookmarks, interest != .everything else { return }
+        try await self.clock.sleep(for: max(time - self.clock.steady(), .zero))
+        self.watchCache.wake(interest)
     }
 
     /// A session that starts before the cache's window reads the store itself until it meets the window.

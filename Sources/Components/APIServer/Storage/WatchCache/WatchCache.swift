@@ -129,6 +129,12 @@ final class WatchCache: Sendable {
         self.state.withLock { $0.watch }?.requestProgress()
     }
 
+    /// Tells the watchers of an interest up to which revision nothing has concerned them.
+    func wake(_ interest: WatchInterest) {
+        let (waiters, passed) = self.state.withLock { ($0.waiters.take([interest]), $0.window?.revision) }
+        for waiter in waiters { waiter.resume(returning: passed) }
+    }
+
     /// Lets the window forget what has grown old.
     func age() {
         self.state.withLock { $0.window?.age() }
