@@ -39,9 +39,9 @@ struct FieldApplicationTests {
             #"{"text":"x"}"#
         ),
         Case(
-            "a map or struct that is applied as empty stays",
-            [("a", #"{"map":{"x":"1"},"struct":{"a":1}}"#), ("a", #"{"map":{},"struct":{}}"#)],
-            #"{"map":{},"struct":{}}"#
+            "a struct that is applied as null becomes null (kubernetes/kubernetes#140296)",
+            [("a", #"{"text":"x","struct":{"a":1}}"#), ("a", #"{"text":"x","struct":null}"#)],
+            #"{"struct":null,"text":"x"}"#
         ),
         Case(
             "structs go whole",

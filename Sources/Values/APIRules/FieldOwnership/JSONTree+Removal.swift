@@ -1,7 +1,7 @@
 internal import Documents
 
 extension JSONTree {
-    /// Returns the object without `fields`. A map or list that becomes empty stays, as in `emptyDir: {}`.
+    /// Returns the object without `fields`. A value that becomes empty is replaced by null.
     func removing(_ fields: FieldSet) -> JSONTree {
         JSONTree(Self.remove(fields, from: self.value, self.schema), self.schema)
     }
@@ -14,7 +14,7 @@ extension JSONTree {
                 if node.isMember { return nil }
                 return (member.key, Self.remove(node.children, from: member.value, schema?.member(member.key)))
             }
-            return .object(JSONObject(kept))
+            return kept.isEmpty ? .null : .object(JSONObject(kept))
         case (.array(let elements), .set), (.array(let elements), .keyed):
             guard let schema, let rules = schema.element,
                 let steps = JSONTree(value, schema).steps(to: elements.map { JSONTree($0, rules) })
@@ -25,10 +25,9 @@ extension JSONTree {
                 if node.isMember { return nil }
                 return Self.remove(node.children, from: element, rules)
             }
-            return .array(kept)
+            return kept.isEmpty ? .null : .array(kept)
         // Paths inside an atomic value are left over from another schema.
-        case (.array, _): return []
-        case (.object, _): return [:]
+        case (.array, _), (.object, _): return .null
         case (.null, _), (.bool, _), (.integer, _), (.double, _), (.string, _): return value
         }
     }
