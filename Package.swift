@@ -147,6 +147,7 @@ let package = Package(
         ),
         .target(name: "CLinux", path: "Sources/C/CLinux"),
         .target(name: "CCrash", path: "Sources/C/CCrash", linkerSettings: [.linkedLibrary("backtrace")]),
+        .target(name: "CDeviceFilter", path: "Sources/C/CDeviceFilter"),
         .target(name: "CDashboard", path: "Sources/C/CDashboard"),
         .target(name: "CTOML", path: "Sources/C/CTOML", linkerSettings: [.linkedLibrary("tomlplusplus")]),
         // Layer 1: values
@@ -236,7 +237,7 @@ let package = Package(
             "Runtime",
             [
                 "CLinux", "CTOML", "Core", "Documents", "Wire", "Streams", "Linux", "Transport", "RPC", "Archives", nio,
-                nioPosix, crypto, "Logs", "Systemd", logging,
+                nioPosix, crypto, "Logs", "Systemd", logging, "CDeviceFilter",
             ]
         ),
         library(.components, "Shim", ["Core", "Wire", "Linux"]),

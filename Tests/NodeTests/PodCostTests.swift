@@ -35,7 +35,7 @@ import Wire
         var config = runtime.containerConfig("c", "sleep 1000")
         config.linux.securityContext.seccompProfilePath = "runtime/default"
         config.linux.securityContext.runAsUser = CRI.Int64Value { $0.value = 4321 }
-        config.linux.resources.cpuQuota = -1
+        (config.linux.resources.cpuQuota, config.linux.resources.oomScoreAdj) = (-1, 987)
         config.linux.resources.memoryLimitInBytes = 64 << 20
         config.linux.resources.memorySwapLimitInBytes = 64 << 20
         let id = try await runtime.createContainer(sandbox, pod, config)
@@ -74,6 +74,21 @@ import Wire
             for pod in [first, second] { try await runtime.removeSandbox(pod.sandbox) }
             #expect(try self.takeCalls(runtime) == ["crun delete", "crun delete"])
             #expect(try HostTraces(runtime).isClean)
+        }
+    }
+
+    @Test func crunConfinesAContainerAsRuncDoes() async throws {
+        try await RuntimeFixture.run(handlers: ["noted": "crun"]) { runtime in
+            try await runtime.importBusybox()
+            try self.noteCalls(runtime)
+            let id = try await self.start("pod", in: runtime).id
+            let script = "cat /proc/self/oom_score_adj; grep -c '/dev/shm .*nosuid,nodev,noexec' /proc/mounts"
+            #expect(try await runtime.exec(id, script).output == "987\n1\n")
+            // Only cgroup v1 shows its rules.
+            let rules = try await runtime.exec(id, "cat /sys/fs/cgroup/devices/devices.list").output
+            #expect(!rules.contains("c 5:1 r"))
+            let written = try Files.subdirectories(of: "\(runtime.configuration.root)/containers/\(id)/upper")
+            #expect(Set(written).isSuperset(of: ["dev", "proc", "sys"]))
         }
     }
 

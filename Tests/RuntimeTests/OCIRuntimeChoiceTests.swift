@@ -34,13 +34,17 @@ struct OCIRuntimeChoiceTests {
             cgroupParent: ""
         )
         let plain = CRI.ContainerConfig()
-        let recursive = CRI.ContainerConfig { $0.mounts = [CRI.Mount { $0.recursiveReadOnly = true }] }
-        #expect(handlers.program(for: plain, in: sandbox) == "/crun")
-        #expect(handlers.program(for: recursive, in: sandbox) == "/runc")
+        let recursive = CRI.ContainerConfig {
+            $0.mounts = [CRI.Mount { ($0.containerPath, $0.recursiveReadOnly) = ("/a", true) }]
+        }
+        #expect(handlers.program(for: plain, in: sandbox, layers: []) == "/crun")
+        #expect(handlers.program(for: recursive, in: sandbox, layers: []) == "/runc")
+        let nested = CRI.ContainerConfig { $0.mounts = [CRI.Mount { $0.containerPath = "/etc" }] }
+        #expect(handlers.program(for: nested, in: sandbox, layers: []) == "/runc")
         sandbox.shimKnowsCrun = nil
         sandbox = try JSONFile.decode(SandboxRecord.self, from: try JSONFile.encode(sandbox), "record")
-        #expect(handlers.program(for: plain, in: sandbox) == "/runc")
+        #expect(handlers.program(for: plain, in: sandbox, layers: []) == "/runc")
         sandbox.runtimeHandler = "other"
-        #expect(handlers.program(for: plain, in: sandbox) == "/other")
+        #expect(handlers.program(for: plain, in: sandbox, layers: []) == "/other")
     }
 }

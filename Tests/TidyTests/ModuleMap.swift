@@ -12,6 +12,7 @@ enum ModuleMap {
     static let layers: [[String]] = [
         [
             "CNGHTTP2", "CProtobufC", "CLMDB", "CArchive", "CCrypt", "CZlib", "CYAML", "CMessages", "CLinux", "CTOML",
+            "CDeviceFilter",
             "CCrash", "CSystemd", "CDashboard",
         ],
         ["Core", "Documents", "CEL", "Wire", "KubernetesAPI", "APIRules"],

@@ -18,12 +18,14 @@ final class RuntimeHandlers: Sendable {
     var names: [String] { Set(self.others.keys).union(["", Self.usualName]).sorted() }
 
     /// Returns the program for a new container. A handler that is no longer configured counts as the default one.
-    func program(for container: CRI.ContainerConfig, in sandbox: SandboxRecord) -> String {
+    /// - Parameter layers: the directories of the image, which are read.
+    func program(for container: CRI.ContainerConfig, in sandbox: SandboxRecord, layers: [String]) -> String {
         // In a user namespace, crun 1.27 cannot reach the pod's files. crun 1.8 fails to mount a file recursively
         // read-only.
         let suitsCrun =
             sandbox.shimKnowsCrun == true && sandbox.identities == nil
-            && !container.mounts.contains { $0.recursiveReadOnly }
+            && !container.mounts.contains { $0.recursiveReadOnly } && container.devices.isEmpty
+            && MountPoints(layers: layers).arePlain(container.mounts.map(\.containerPath))
         return self.program(sandbox.runtimeHandler, suitsCrun: suitsCrun)
     }
 

@@ -34,9 +34,7 @@ package struct ShimProgram {
     /// If the runtime has any protection from the OOM killer, takes the score of containerd's shims. That is below
     /// every pod's score, whereas the runtime, which can be restarted, may have a higher one.
     private static func protectFromOOMKiller() {
-        let path = "/proc/self/oom_score_adj"
-        guard let score = Files.line(path).flatMap({ Int($0) }), score < 0 else { return }
-        try? Files.write(Array("-998".utf8), to: path)
+        if let score = OOMAdjustment.current, score < 0 { OOMAdjustment.current = -998 }
     }
 
     private static func say(_ text: String, to number: Int32) { StandardStream.write(Array(text.utf8), to: number) }

@@ -112,6 +112,12 @@ extension TaskService {
         if let console = process.streams?.console { arguments += ["--console-socket", console.name] }
         var child = container.runtime.call(arguments + [container.id], bundle: container.bundle)
         child.standard = process.streams?.standard ?? (nil, nil, nil)
+        // crun lets the process inherit its caller's OOM score, so the shim takes the container's for the moment.
+        let ownScore = OOMAdjustment.current
+        if case .running(let pid) = container.initial.state {
+            OOMAdjustment.current = OOMAdjustment.of(process: "\(pid)")
+        }
+        defer { OOMAdjustment.current = ownScore }
         try self.call(child) { [unowned self] status in
             self.startedAdded(container, process: process, status: status, answer: answer)
             try? Files.remove(specificationPath)

@@ -117,7 +117,9 @@ struct ContainerFactory: Sendable {
             cgroup: record.cgroup,
             processNamespace: try await self.processNamespace(record, sandbox)
         ).build()
-        let ociRuntime = self.tasks.handlers.program(for: config, in: sandbox)
+        let ociRuntime = try await BlockingWork.run { [config] in
+            self.tasks.handlers.program(for: config, in: sandbox, layers: layers)
+        }
         let filter = specification.linux.seccomp.map { SeccompCache.Key(ociRuntime: ociRuntime, profile: $0) }
         let compiled = filter.flatMap { self.filters[$0] }
         let streams = try await BlockingWork.run {
@@ -128,6 +130,9 @@ struct ContainerFactory: Sendable {
             return try ContainerIO(context: self.context).makeStreams(record)
         }
         let refusal = try await self.tasks.create(id, in: sandbox, ociRuntime: ociRuntime, root: root, streams: streams)
+        if refusal.isEmpty, ociRuntime.hasSuffix("/crun"), !config.linux.securityContext.privileged {
+            try await BlockingWork.run { try HostConsole.deny(to: record.cgroup, in: self.context.host.cgroups) }
+        }
         if let filter, compiled == nil, refusal.isEmpty {
             self.filters.learn(filter, from: self.context.paths.ociState(of: id))
         }
@@ -200,7 +205,7 @@ struct ContainerFactory: Sendable {
         root: String
     ) throws -> [CRI.Mount] {
         let files = self.context.paths.containerFiles(record.id)
-        for name in ["upper", "work"] {
+        for name in ["upper", "work"] + MountPoints.kernelDirectories.map({ "upper/" + $0 }) {
             try Files.makeDirectories("\(files)/\(name)")
             try Files.setMode("\(files)/\(name)", 0o755)
         }

@@ -84,9 +84,11 @@ struct MountBuilder {
         return mounts
     }
 
-    /// The source's locked mount flags, which a read-only mount in a user namespace must repeat.
+    /// The source's restrictions, such as `noexec`. A writable mount has to name them to keep them with every OCI
+    /// runtime, and a read-only one in a user namespace, where they are locked.
     private func lockedOptions(of source: String, _ options: [String]) throws -> [String] {
-        self.hasOwnUsers && options.contains("ro") ? try MountFlags.lockedOptions(of: source) : []
+        let isNeeded = self.hasOwnUsers || options.contains("rw")
+        return isNeeded && Files.exists(source) ? try MountFlags.lockedOptions(of: source) : []
     }
 
     /// One of CRI's mounts. A source that is not there becomes a directory, as with other runtimes.
