@@ -14,7 +14,7 @@ extension Scene {
             "ImplementationSpecific",
             to: service
         )
-        let name = "\(host)-\(self.ingressCount)"
+        let name = "\(host.filter { $0 != "*" })-\(self.ingressCount)"
         try self.ingress(name, nginx: nginx, "\(spec) rules: [\(Self.rule(host, path))]")
     }
 

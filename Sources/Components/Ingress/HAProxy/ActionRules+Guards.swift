@@ -4,11 +4,14 @@ internal import Identity
 extension ActionRules {
     /// The key pairs, CA certificates and passwords of a table. A guard refuses all requests if its own are missing.
     struct TableSecrets {
+        /// The escaped directory of their files.
+        let directory: String
         let keyPairs: [String: String]
         /// For each password file, the map from users to hashes, and the lines of its `userlist`.
         let passwords: [String: (map: String, users: [String])]
 
-        init(_ table: RoutingTable) {
+        init(_ table: RoutingTable, directory: String) {
+            self.directory = HAProxyText.literal(directory).replacing("%%", with: "%")
             self.keyPairs = table.keyPairs
             self.passwords = (table.passwords ?? [:]).mapValues { text in
                 let users = PasswordFile(text).users
@@ -34,7 +37,7 @@ extension ActionRules {
             self.declare("denied", sources: sources)
             self.request("deny if denied")
         case .clientCertificate(let check): self.add(check)
-        case .backendTLS(let settings): self.add(settings, keyPairs: secrets.keyPairs)
+        case .backendTLS(let settings): self.add(settings, secrets: secrets)
         case .basic, .external: break
         }
     }
@@ -125,15 +128,16 @@ extension ActionRules {
         }
     }
 
-    private mutating func add(_ settings: RoutingGuard.BackendTLS, keyPairs: [String: String]) {
+    private mutating func add(_ settings: RoutingGuard.BackendTLS, secrets: TableSecrets) {
         var files = settings.keyPair.map { [(option: "crt", name: $0)] } ?? []
         var words = ["verify " + (settings.trust == .anybody ? "none" : "required")]
         if settings.trust == .system { words.append("ca-file @system-ca") }
         if case .authority(let name) = settings.trust { files.append(("ca-file", name)) }
         for (option, name) in files {
-            guard let text = keyPairs[name] else { return self.request("deny deny_status 503") }
+            guard let text = secrets.keyPairs[name] else { return self.request("deny deny_status 503") }
             self.files[HAProxyConfiguration.file(ofKeyPair: name)] = text
-            words.append("\(option) \(HAProxyConfiguration.file(ofKeyPair: name))")
+            // HAProxy reads a server's certificate after the default path no longer applies.
+            words.append("\(option) \(secrets.directory)/\(HAProxyConfiguration.file(ofKeyPair: name))")
         }
         let name = HAProxyText.name(settings.serverName)
         self.serverOptions = (words + ["sni str(\(name)) verifyhost \(name)"]).joined(separator: " ")

@@ -31,7 +31,7 @@ struct HAProxyConfiguration: Sendable {
 
     init(_ table: RoutingTable, host: Host) {
         (self.host, self.ownedHosts) = (host, table.ownedHosts ?? [])
-        self.secrets = ActionRules.TableSecrets(table)
+        self.secrets = ActionRules.TableSecrets(table, directory: host.directory)
         self.settings = table.settings ?? HAProxySettings()
         let trusted = self.settings.trustedProxies.compactMap { CIDR($0) }
         self.files[RequestRules.trustedFile] = trusted.map { "\($0)\n" }.joined()

@@ -90,6 +90,8 @@ struct IngressPath {
         if !isLiteral || path.pathType != .exact && !self.claim.text.isEmpty { self.pattern = pattern }
         if let suffix {
             self.match = .init(prefix: String(text.dropLast(suffix.0.count)))
+            // Where no regular expression is asked for, `/prefix/.*` also covers `/prefix`.
+            if !annotations.usesRegex, rewrite == nil { self.pattern = self.equivalentPattern(ignoringCase: true) }
         } else if !isLiteral, isGuarded {
             self.match = .prefix(self.enclosing)
         }

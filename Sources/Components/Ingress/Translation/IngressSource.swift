@@ -78,7 +78,9 @@ struct IngressSource {
         guard self.size.rules <= TableBuilder.rulesPerObjectMax else { return }
         let hosts = zip(self.rules, counts).reduce(0) { $0 + 2 * $1.0.host.domain.utf8.count * $1.1 }
         // The pattern, the rewrite and the cookie repeat the path, and may escape it.
-        let paths = self.rules.lazy.flatMap(\.paths).reduce(0) { $0 + 10 * PublishedTable.size(ofText: $1.path) }
+        let paths = self.rules.lazy.flatMap(\.paths).reduce(0) {
+            $0 + 2 * PublishedTable.size(ofText: $1.path) + 8 * $1.path.utf8.count
+        }
         let overrides = annotations.canary?.overrides.map(\.condition)
         let copies = 2 * (overrides.map { $0.count + 2 } ?? 1) + (annotations.isPassthrough ? 1 : 0)
         let names = 3 * self.key.namespace.utf8.count + self.key.name.utf8.count
