@@ -177,7 +177,7 @@ struct NftKernelTests {
         func load(on node: String, pods: IPAddress) -> String {
             let ranges = [pods, net.pod(0)].compactMap { CIDR(address: $0, prefixLength: net.length) }
             var compiler = PolicyCompiler(
-                tableName: "policy",
+                tableName: "martlet-policy",
                 nodeName: node,
                 nodePodRanges: [ranges[0]],
                 bridge: "br0"
