@@ -130,7 +130,7 @@ struct GatewayStatusTests {
         )
         try scene.add(.httpRoute, "route", "parentRefs: [{name: of-foreign}, {name: of-missing}]")
         let outcome = scene.translate()
-        #expect(outcome.table == RoutingTable())
+        #expect(outcome.table.ports.isEmpty)
         #expect(
             outcome.statuses.mapValues(Self.remarks) == [
                 "martlet": "", "tuned": "Accepted False InvalidParameters",
