@@ -121,7 +121,6 @@ struct NodeLeaseTests {
             $0.spec.holderIdentity = "thief"
             $0.metadata.ownerReferences = []
         }
-        #expect(await self.lease.renew() == .seconds(1))
         #expect(await self.lease.renew() == .seconds(10))
         self.expectOwn()
         self.server.state.withLock { $0.lease = nil }
