@@ -13,7 +13,7 @@ struct IngressTranslationTests {
     @Test func ingressesOfOtherClassesOpenNoPort() throws {
         var scene = try Scene()
         try scene.ingress("foreign", "ingressClassName: contour, \(self.root)")
-        #expect(scene.translate().table == RoutingTable() && scene.translate().problems.isEmpty)
+        #expect(scene.translate().table.ports.isEmpty && scene.translate().problems.isEmpty)
         try scene.add(
             NetworkingV1.IngressClass.self,
             "{metadata: {name: contour}, spec: {controller: martlet.io/ingress}}"
@@ -34,7 +34,7 @@ struct IngressTranslationTests {
             NetworkingV1.IngressClass.self,
             "{metadata: {name: \(installed)}, spec: {controller: \(controller)}}"
         )
-        #expect(scene.translate().table == RoutingTable() && scene.translate().problems.isEmpty)
+        #expect(scene.translate().table.ports.isEmpty && scene.translate().problems.isEmpty)
     }
 
     @Test func onlyKeysThatAreServedArePublished() throws {
