@@ -58,7 +58,7 @@ struct IngressClusterTests {
             try IsolatedMachine.run(ShellScript.text("IngressCluster/requests-are-logged-and-scale-a-workload")),
             [
                 "log": "203.0.113.9 /?near 200\n203.0.113.9 /?far 200", "followed": "/?far\n/?later",
-                "scaled": "New size: 3", "replaced": "IngressProxyReplaced", "reset": "Nothing of the cluster is left.",
+                "scaled": "New size: 4", "replaced": "IngressProxyReplaced", "reset": "Nothing of the cluster is left.",
             ]
         )
     }

@@ -16,11 +16,11 @@ cut -d ' ' -f 7 $D/followed
 echo "== scaled"
 until [ -e $D/enough ]; do get far ''; sleep 0.05; done & load=$!
 k create -f - >/dev/null <<< '---
-    {apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: {name: hello}, spec: {maxReplicas: 3,
+    {apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: {name: hello}, spec: {maxReplicas: 4,
         scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: hello}, metrics: [{type: Object, object: {
             describedObject: {apiVersion: networking.k8s.io/v1, kind: Ingress, name: far},
             metric: {name: requests-per-second}, target: {type: AverageValue, averageValue: 10m}}}]}}'
-told() { k describe hpa hello | grep -o 'New size: 3'; }; eventually told; touch $D/enough; wait $load
+told() { k describe hpa hello | grep -o 'New size: 4'; }; eventually told; touch $D/enough; wait $load
 echo "== replaced"
 kill -9 $(cat $D/state/ingress/haproxy.pid)
 eventually eval "k get events -A | grep -o -m 1 IngressProxyReplaced"
