@@ -26,8 +26,8 @@ enum Conntrack {
     private static let filterByProtocol: UInt32 = 1 << 3
     /// The batch size, small enough for the socket to hold an error for each deletion.
     private static let deletionsPerDatagram = 64
-    /// `TCP_CONNTRACK_TIME_WAIT` and `TCP_CONNTRACK_CLOSE`.
-    private static let closedStates: [UInt8] = [7, 8]
+    /// The TCP states SYN_SENT, LAST_ACK, TIME_WAIT and CLOSE, in which an entry outlives its connection.
+    private static let closedStates: [UInt8] = [1, 6, 7, 8]
 
     /// Deletes the connections of a family that `isStale` picks, in one pass over the table.
     /// - Returns: their number.
@@ -67,7 +67,7 @@ enum Conntrack {
         return deletions.count
     }
 
-    /// Calls `visit` with each connection of a family, except for the TCP connections that have been closed.
+    /// Calls `visit` with each connection of a family, except for the TCP connections that are unanswered or closed.
     static func scanOpenFlows(_ family: IPFamily, visit: (Flow) -> Void) throws(SyscallError) {
         try Netlink.scan(.netfilter, type: Self.get, body: Self.header(for: family)) { entry in
             let attributes = NetlinkAttributes(entry.dropFirst(4))
