@@ -33,6 +33,7 @@ extension RoutingTests {
             try proxy.scene.serve("web.test/é(/|$)(.*)", ["rewrite-target": "/$2"])
             try proxy.scene.serve("*.wild.test/x+y", ["use-regex": "true"])
             try proxy.scene.serve("*.wild.test/x+y", by: "b", ["canary": "true", "canary-weight": "100"])
+            try proxy.scene.serve("uri.test", ["rewrite-target": "/app$uri"])
             try proxy.scene.serve("same.test", ["rewrite-target": "/"])
             try proxy.scene.serve("web.test/broken/[", ["whitelist-source-range": "10.0.0.0/8"])
             try proxy.scene.serve("web.test/slow/(a+)+$", by: "b")
@@ -43,7 +44,8 @@ extension RoutingTests {
                 "web.test/api/longer/plain/x": "b /api/longer/plain/x", "web.test/v2/new?q": "a /new?v=2&q",
                 "web.test/v2/old": "c /v2/old", "web.test/%c3%a9/x": "a /x", "a.wild.test/xxy": "b /xxy",
                 "a.wild.test/y": "404",
-                "same.test/x": "a /x", "web.test/broken/x": "503", "web.test/slow/aa": "b /slow/aa",
+                "uri.test/x": "a /app/x", #"uri.test/\x41"#: "400", "same.test/x": "a /x", "web.test/broken/x": "503",
+                "web.test/slow/aa": "b /slow/aa",
                 "web.test/slow/aaaaaaaaaaaaaaaaaaaab": "500",
             ])
             try proxy.expect(["web.test/go/x?y": "302 https://far.test/x?y"], write: LiveProxy.redirection)
@@ -76,6 +78,10 @@ extension RoutingTests {
                 RoutingRule(host: .exact("h\($0 / 50)"), choices: choices, pattern: $1)
             }
             port.rules += patterns.map { RoutingRule(conditions: [.pathPattern($0)], choices: choices) }
+            for (number, host) in ["a", "a", "a", "b", "b", "b", "b", "b"].enumerated() {
+                let long = RoutingPattern(rawValue: String(repeating: "-", count: 990) + ".*\(number)")
+                port.rules.append(RoutingRule(host: .exact(host), choices: choices, pattern: long))
+            }
             port.rules += (0..<3).map {
                 RoutingRule(choices: choices, pattern: .init(rawValue: largest.rawValue + "\($0)"))
             }
@@ -150,7 +156,8 @@ extension RoutingTests {
                 ["temporal-redirect": "https://new.test", "temporal-redirect-code": "307"]
             )
             let snippet =
-                #"proxy_set_header X-Seen "${request_method}:$http_authorization:$request_id"; # deny\#nmore_set_headers 'X-Host: a; b';"#
+                #"proxy_set_header X-Seen "${request_method}:$http_authorization:$request_id"; # deny"#
+                + #"\#nmore_set_headers 'X-Host: a; b';"#
             try proxy.scene.add(CoreV1.ConfigMap.self, "{metadata: {name: h, namespace: default}, data: {X-More: $1}}")
             try proxy.scene.serve("set.test", ["configuration-snippet": snippet, "custom-headers": "default/h"])
             try proxy.scene.serve(
@@ -257,6 +264,7 @@ extension RoutingTests {
         options.redirect = .init(location: template, status: 0)
         options.errorPages = .init(service: service, statuses: [404], headers: headers)
         options.replacements = [.init(place: .cookiePath, old: text, new: template)]
+        options.bodyBytesMax = .max
         action.options = options
         return action
     }

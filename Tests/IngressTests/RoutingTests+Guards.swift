@@ -113,7 +113,8 @@ extension RoutingTests {
     @Test func responsesAreReplacedAndEdited() async throws {
         let server = """
             bind 127.0.0.1:18030
-            http-request return status 302 hdr location http://pod/x hdr set-cookie "a=b; Path=/x; Domain=.pod" if { path /go }
+            http-request return status 302 hdr location http://pod/x hdr set-cookie "a=b; Path=/x; Domain=.pod" \
+                if { path /go }
             http-request return content-type text/plain lf-string "%[req.hdr(x-code)] %[req.hdr(x-original-uri)]"
             """
         try await Self.withServer(server) { proxy, _ in

@@ -85,7 +85,7 @@ struct AnnotationValue {
 
     func template() throws -> RequestTemplate { try RequestTemplate(self.text, at: self.field) }
 
-    /// Reads `NAME` or `NAMESPACE/NAME`. Another namespace is refused, since the controller can read everybody's Secrets.
+    /// Reads `NAME` or `NAMESPACE/NAME`. Another namespace is refused, since the controller can read all Secrets.
     func reference(in namespace: String) throws -> Reference {
         let name = String(self.text.trimmingPrefix(namespace + "/"))
         guard NameRules.dnsSubdomain(name).isEmpty else {

@@ -89,9 +89,9 @@ struct RoutingReconciler {
             let isPart =
                 secret.metadata.namespace == PublishedTable.namespace
                 && PublishedTable.names.contains(secret.metadata.name)
-            kept.data = secret.data.filter { isPart || ReferencedObjects.isNeeded($0.key, bytes: $0.value) }
+            kept.data = secret.data.filter { isPart || AnnotationObjects.isNeeded($0.key, bytes: $0.value) }
         }
-        loop.watch(CoreV1.ConfigMap.self, in: informers) { $1.data = ReferencedObjects.needed(of: $0.data) }
+        loop.watch(CoreV1.ConfigMap.self, in: informers) { $1.data = AnnotationObjects.needed(of: $0.data) }
         loop.watch(CoreV1.Node.self, in: informers) { node, kept in
             (kept.metadata.labels, kept.status.addresses) = (node.metadata.labels, node.status.addresses)
             kept.status.conditions = node.status.conditions.filter { $0.type == .ready }.map { ready in

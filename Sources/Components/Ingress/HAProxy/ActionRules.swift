@@ -30,7 +30,7 @@ struct ActionRules {
         if let redirect = self.options.redirect { self.redirect(to: redirect.location, status: redirect.status) }
         if let limits = self.options.limits { self.add(limits) }
         if let size = self.options.bodyBytesMax {
-            self.request("deny deny_status 413 if { req.hdr_val(content-length) gt \(size) }")
+            self.request("deny deny_status 413 if { req.hdr_val(content-length) gt \(min(size, 1 << 60)) }")
         }
         swap(&self.early, &self.lines)
         self.addAuthentication(of: action, secrets: secrets, subrequest: subrequest)
@@ -77,6 +77,21 @@ struct ActionRules {
             }
         }
         return words.isEmpty ? HAProxyText.literal("") : words.joined()
+    }
+
+    /// Formats the replacement for a match. Backslashes are expanded in it, so a client must not supply any.
+    private mutating func substitute(_ template: RequestTemplate) -> String {
+        let supplied = template.parts.filter { part in
+            switch part {
+            case .variable, .header: true
+            case .text, .capture: false
+            }
+        }
+        if !supplied.isEmpty {
+            self.request("set-var-fmt(txn.supplied) \(self.format(RequestTemplate(parts: supplied)))")
+            self.request(#"deny deny_status 400 if { var(txn.supplied) -m reg '\x5c' }"#)
+        }
+        return self.format(template)
     }
 
     mutating func redirect(to location: RequestTemplate, status: Int, if condition: String = "TRUE") {
@@ -170,7 +185,7 @@ struct ActionRules {
         let (field, query) = ("x-martlet-rewrite", self.kept("query"))
         let pattern = PatternMaps.limited("^(?i:\(rewrite.pattern.expression))", steps: 2 * PatternMaps.stepsMax)
         self.request("set-header \(field) %[var(txn.path)]")
-        self.request("replace-header \(field) '\(pattern)' \(self.format(rewrite.target))")
+        self.request("replace-header \(field) '\(pattern)' \(self.substitute(rewrite.target))")
         self.request("set-var(txn.target) req.fhdr(\(field)),rtrim(?)")
         self.request("del-header \(field)")
         let text = rewrite.target.parts.map { if case .text(let text) = $0 { text } else { "$" } }.joined()
@@ -207,7 +222,8 @@ struct ActionRules {
                 case .cookiePath: "set-cookie '^(.*?; ?(?i:path)=)\(old)(.*)'"
                 case .cookieDomain: "set-cookie '(?i)^(.*?; ?domain=)[.]?\(old)(;.*|$)'"
                 }
-            self.lines.append(#"http-response replace-header \#(match) \\1\#(self.format(replacement.new))\\2"#)
+            let new = self.substitute(replacement.new)
+            self.lines.append(#"http-response replace-header \#(match) \\1\#(new)\\2"#)
         }
     }
 

@@ -20,7 +20,10 @@ struct RoutingPattern: RawRepresentable, Hashable, Codable, Sendable {
         var reader = PatternReader(text, field: field)
         let size = try reader.read()
         (self.rawValue, self.expression, self.isAmbiguous) = (text, reader.output, reader.isAmbiguous)
-        self.cost = reader.isLinear ? 0 : max(size, reader.output.utf8.count + 10, 300)
+        // A line of a map file holds 16 KiB, so a host's expressions may have 12 kB together.
+        let length = 5 * (reader.output.utf8.count + 10)
+        guard length <= Self.costPerHostMax else { throw .unsupported(field, "the regular expression is too long") }
+        self.cost = reader.isLinear ? 0 : max(size, length, 300)
     }
 
     /// Returns the expression that matches just this text.

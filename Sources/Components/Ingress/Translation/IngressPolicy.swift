@@ -35,7 +35,7 @@ struct IngressPolicy {
             + templates.reduce(0) { $0 + 100 + PublishedTable.size(of: $1) }
     }
 
-    init(_ annotations: IngressAnnotations, of metadata: MetaV1.ObjectMeta, objects: inout ReferencedObjects) {
+    init(_ annotations: IngressAnnotations, of metadata: MetaV1.ObjectMeta, objects: inout AnnotationObjects) {
         let key = ObjectKey(metadata)
         (self.annotations, self.key, self.action) = (annotations, key, annotations.action)
         (self.isClosed, self.problems) = (annotations.isClosed, annotations.problems)
@@ -59,7 +59,7 @@ struct IngressPolicy {
         self.isClosed = true
     }
 
-    private mutating func addGuards(_ access: AccessAnnotations, objects: inout ReferencedObjects) throws(FieldProblem)
+    private mutating func addGuards(_ access: AccessAnnotations, objects: inout AnnotationObjects) throws(FieldProblem)
     {
         if access.satisfiesAny, access.basic != nil || access.external != nil {
             self.action.options.admittedSources = access.allowedSources

@@ -38,7 +38,7 @@ struct IngressSource {
         }
     }
 
-    init(_ ingress: NetworkingV1.Ingress, objects: inout ReferencedObjects) {
+    init(_ ingress: NetworkingV1.Ingress, objects: inout AnnotationObjects) {
         (self.key, self.ingress) = (ObjectKey(ingress.metadata), ingress)
         let isForNginx = IngressClasses.isForNginx(ingress)
         self.annotations = .init(ingress.metadata.annotations, namespace: self.key.namespace, isForNginx: isForNginx)

@@ -33,7 +33,7 @@ struct IngressTranslation {
 
     init(_ world: World) {
         self.classes = IngressClasses(world)
-        var objects = ReferencedObjects(world)
+        var objects = AnnotationObjects(world)
         let ours = world.list(NetworkingV1.Ingress.self).filter(self.classes.serves)
         let all = ours.sorted { $0.metadata.precedes($1.metadata) }.compactMap { ingress -> IngressSource? in
             let work = GuardedWork(translating: ingress)

@@ -3,7 +3,7 @@ internal import KubernetesClient
 internal import Wire
 
 /// The Secrets and ConfigMaps that annotations name. Each Secret is parsed once in a pass.
-struct ReferencedObjects {
+struct AnnotationObjects {
     private let world: World
     private var authorities: [ObjectKey: TableAttachment] = [:]
     private var passwords: [Bool: [ObjectKey: (attachment: TableAttachment, flaws: Int)]] = [:]
