@@ -12,6 +12,8 @@ struct ExternalBackendTests {
     /// Returns the addresses to which an Ingress for an ExternalName leads, and the number of reported problems.
     private func follow(_ name: String, resolvingTo address: String) throws -> (addresses: [String], problems: Int) {
         var scene = try Scene()
+        let shared = "metadata: {name: s, namespace: other, annotations: {martlet.io/share-hosts-with: default}}"
+        try scene.add(CoreV1.Service.self, "{\(shared), spec: {ports: [{name: web, port: 80}]}}")
         let spec = "spec: {type: ExternalName, externalName: '\(name)'}"
         try scene.add(CoreV1.Service.self, "{metadata: {name: far, namespace: default}, \(spec)}")
         try scene.ingress("far", "rules: [\(Scene.rule("far.test", Scene.path("/", to: "far")))]")
@@ -28,7 +30,7 @@ struct ExternalBackendTests {
         }
         let (local, pods) = (try #require(IPAddress("172.17.0.1")), try #require(CIDR("10.244.0.0/16")))
         var finder = EndpointFinder(outcome.table, names: names, localAddresses: [local], clusterRanges: [pods]) {
-            $0 == "other/a" ? [slice] : []
+            $0 == "other/s" ? [slice] : []
         }
         let groups = finder.endpoints(of: backend) ?? []
         return (groups.flatMap { group in group.addresses.map { "\($0):\(group.port)" } }, finder.problems.count)
@@ -37,7 +39,7 @@ struct ExternalBackendTests {
     @Test func namesLeadToOutsideHostsAndToServices() throws {
         #expect(try self.follow("far.example.", resolvingTo: "203.0.113.5") == (["203.0.113.5:80"], 0))
         #expect(try self.follow("203.0.113.6", resolvingTo: "") == (["203.0.113.6:80"], 0))
-        #expect(try self.follow("a.other.svc.cluster.local", resolvingTo: "10.244.0.5") == (["10.244.0.5:8080"], 0))
+        #expect(try self.follow("s.other.svc.cluster.local", resolvingTo: "10.244.0.5") == (["10.244.0.5:8080"], 0))
     }
 
     @Test(arguments: [
@@ -48,7 +50,10 @@ struct ExternalBackendTests {
         #expect(try self.follow("far.example", resolvingTo: address) == ([], 1))
     }
 
-    @Test(arguments: ["localhost", "127.0.0.1", "far.default.svc", "gone.other.svc", "pod.a.other.svc", "a.other.svc"])
+    @Test(arguments: [
+        "localhost", "127.0.0.1", "far.default.svc", "gone.default.svc", "a.other.svc", "pod.s.other.svc",
+        "s.other.svc",
+    ])
     func namesOfNodesAndOfNothingAreRefused(name: String) throws {
         #expect(try self.follow(name, resolvingTo: "192.0.2.1") == ([], 1))
     }

@@ -28,6 +28,7 @@ extension RoutingTests {
             }
             for (target, answer) in [
                 "/?é=|{\"}": "a /?é=|{\"}", "/a%20b?é": "a /a%20b?é", "/é": "400", "/a#b": "400",
+                "http://web.test/x": "a /x", "http://h2c.test/x": "400", "x/y": "400",
             ] {
                 #expect(try proxy.get("web.test", "--request-target", target) == answer)
             }

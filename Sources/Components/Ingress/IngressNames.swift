@@ -4,7 +4,7 @@ package enum IngressNames {
     package static let controller = "martlet.io/ingress"
     /// The annotation of the default IngressClass.
     package static let defaultClassMark = "ingressclass.kubernetes.io/is-default-class"
-    /// The annotation with which an Ingress, a Gateway or a route shares its hosts with other namespaces.
+    /// The annotation with which an Ingress, a Gateway, a route or a Service shares its hosts with other namespaces.
     package static let sharingAnnotation = "martlet.io/share-hosts-with"
     /// The sleep controller's annotation of a Service that wakes on request.
     static let wakeAnnotation = "martlet.io/wake-on-request"

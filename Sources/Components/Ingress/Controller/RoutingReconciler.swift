@@ -82,6 +82,8 @@ struct RoutingReconciler {
             if GatewayService.owns($0.metadata) { $1 = $0 }
             ($1.spec.type, $1.spec.ports, $1.status) = ($0.spec.type, $0.spec.ports, $0.status)
             $1.spec.externalName = $0.spec.externalName
+            let sharing = IngressNames.sharingAnnotation
+            $1.metadata.annotations[sharing] = $0.metadata.annotations[sharing]
             guard let mark = $0.metadata.annotations[IngressNames.wakeAnnotation] else { return }
             ($1.metadata.annotations[IngressNames.wakeAnnotation], $1.spec.clusterIP) = (mark, $0.spec.clusterIP)
         }

@@ -26,8 +26,16 @@ struct RequestRules {
             + rules.map { "http-request \($0)" }
     }
 
+    /// The condition that a request's target cannot disagree with its `Host`, which HTTP/2 takes from the target.
+    private static let isPlainTarget = "{ url_beg / } || { fc_http_major 2 } || { url * }"
+
     private static let checks = [
-        // HAProxy admits raw bytes in a query only together with invalid field names, which can smuggle requests.
+        // HAProxy admits raw bytes in a query only together with what these rules refuse again: a target that a backend
+        // would take for another host or path than the routed one, and invalid versions and field names.
+        "set-var(txn.authority) url,field(3,/?),lower unless \(Self.isPlainTarget)",
+        "deny deny_status 400 unless \(Self.isPlainTarget) || { url -i -m reg '^https?://[^/?@#]+([/?]|$)' } "
+            + "{ req.fhdr(host),lower,strcmp(txn.authority) eq 0 }",
+        "deny deny_status 400 unless { req.ver 1.1 2.0 1.0 }",
         #"deny deny_status 400 if { req.hdr_names(:) -m reg '[^-\w:!#$%&\x27*+.^`|~]' }"#,
         // An endpoint may lead back here (RFC 8586).
         "return status 508 if { req.hdr_cnt(cdn-loop) gt 8 }", "add-header cdn-loop martlet",

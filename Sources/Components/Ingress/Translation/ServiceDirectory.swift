@@ -6,6 +6,8 @@ internal import Wire
 struct ServiceDirectory {
     private struct Ports {
         var externalName: String?
+        /// The other namespaces whose ExternalNames may lead to it, or `*`.
+        var guests: Set<String> = []
         var byNumber: [Int: ServiceBackend] = [:]
         var first: Int?
         var byName: [String: ServiceBackend] = [:]
@@ -25,6 +27,7 @@ struct ServiceDirectory {
         for service in world.list(CoreV1.Service.self) {
             let (key, isAtNodes) = (ObjectKey(service.metadata), BalancerAddressSource(of: service) == .nodes)
             var ports = Ports(externalName: service.spec.type == .externalName ? service.spec.externalName : nil)
+            ports.guests = HostRequest.Sharing(service.metadata).namespaces
             for port in service.spec.ports where [.unset, .tcp].contains(port.protocol) {
                 var backend = ServiceBackend(namespace: key.namespace, name: key.name, port: port.name)
                 if service.metadata.annotations[IngressNames.wakeAnnotation] != nil {
@@ -98,6 +101,13 @@ struct ServiceDirectory {
                 )
             }
             let key = ObjectKey(namespace: labels[1], name: labels[0])
+            // An ExternalName would publish the Service without the guards of its own namespace's Ingresses.
+            let isShared = self.services[key]?.guests.isDisjoint(with: [first.namespace, "*"]) == false
+            guard key.namespace == first.namespace || first.name.isEmpty || isShared else {
+                let text =
+                    "the Service \(key) needs the annotation \(IngressNames.sharingAnnotation)=\(first.namespace)"
+                throw FieldProblem("RefNotPermitted", at: field, text)
+            }
             let next = try self.declared(key, port: (external.port, ""), at: field)
             backend.external = next.external ?? .init(host: host, port: external.port, service: "\(key)")
             (backend.port, backend.wakeAddress) = (next.port, next.wakeAddress)
