@@ -72,7 +72,8 @@ struct LiveProxy {
               http-request set-var(proc.\(name)) var(proc.\(name),0),add(txn.size)
               \(answer) %[var(proc.\(name))] if { path /count }
               \(answer) "\(name) %[pathq] %[req.fhdr(x-seen,1)] %[req.fhdr(x-seen,2)]" \
-                hdr x-url %[url] hdr x-host %[req.fhdr(host)] hdr x-version %[req.ver] hdr x-real %[req.fhdr(x-real-ip)] \
+                hdr x-url %[url] \
+                hdr x-host %[req.fhdr(host)] hdr x-version %[req.ver] hdr x-real %[req.fhdr(x-real-ip)] \
                 hdr x-from "%[req.fhdr(x-forwarded-for)] %[req.fhdr(x-forwarded-proto)] %[dst]"
 
             """
