@@ -18,8 +18,8 @@ package struct ProxyConfiguration: Sendable {
     /// This node's own versions of EndpointSlices, which replace the cluster's slices of the same names. This is how
     /// every node answers its pods' DNS queries itself.
     package var localSlices: [DiscoveryV1.EndpointSlice] = []
-    /// The ranges of the addresses at which node ports are open (`nodePortAddresses`). As with kube-proxy, they are open
-    /// at all addresses of a family that has no range.
+    /// The ranges of the addresses at which node ports are open (`nodePortAddresses`). As with kube-proxy, they are
+    /// open at all addresses of a family that has no range.
     package var nodePortRanges: [CIDR] = []
     /// The nodes whose endpoints are avoided.
     package var unreachableNodes = UnreachableNodes()

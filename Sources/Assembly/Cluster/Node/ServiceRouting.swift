@@ -21,7 +21,7 @@ struct ServiceRouting: Hashable, Sendable {
                 if let range = CIDR(String(text)), !range.address.isMapped { return range }
                 throw BootstrapError(
                     .badOption,
-                    "--nodeport-addresses \(text) is not a CIDR: list ranges like 192.0.2.0/24, or only the word primary"
+                    "--nodeport-addresses \(text) is not a CIDR: list ranges like 192.0.2.0/24, or only primary"
                 )
             }
             return ServiceRouting(nodePortRanges: ranges, probesNodes: self.probeNodes)
@@ -34,8 +34,8 @@ struct ServiceRouting: Hashable, Sendable {
 }
 
 extension ClusterOptions {
-    /// The ranges for the service proxy. With `primary`, a family in which the node has no IP gets a range that contains
-    /// no address of any link.
+    /// The ranges for the service proxy. With `primary`, a family in which the node has no IP gets a range that
+    /// contains no address of any link.
     var nodePortRanges: [CIDR] {
         self.serviceRouting.nodePortRanges
             ?? self.families.compactMap { family in

@@ -21,7 +21,7 @@ struct WatchSession: Sendable {
     }
 
     private static let bookmarkInterval = Duration.seconds(55)
-    /// How long before its timeout a watch gets a last bookmark, as from kube-apiserver.
+    /// The time before its timeout at which a watch gets a last bookmark, as from kube-apiserver.
     private static let lastBookmarkLead = Duration.seconds(2)
     /// The size from which gathered events are written, so that a slow client holds up the encoding of more.
     private static let gatheredBytesMax = 64 * 1024
