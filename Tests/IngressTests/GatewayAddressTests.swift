@@ -84,6 +84,15 @@ struct GatewayAddressTests {
         #expect(outcome.table.ports.isEmpty)
     }
 
+    @Test mutating func aListenerThatYieldsToTheGatewayLeavesItsSiblingsAlone() throws {
+        let allowed = "allowedListeners: {namespaces: {from: Same}}"
+        let listeners = "{name: tcp, port: 80, protocol: TCP}, {name: web, port: 80, protocol: HTTP, hostname: a.test}"
+        try self.scene.add(.gateway, "web", "\(Self.own), listeners: [\(Self.http)], \(allowed)")
+        try self.scene.add(.listenerSet, "set", "parentRef: {name: web}, listeners: [\(listeners)]")
+        let entries = try #require(try self.scene.settle().statuses["set"]?["listeners"]?.array)
+        #expect(entries.map { GatewayStatusTests.remarks($0).isEmpty } == [false, true])
+    }
+
     @Test(arguments: [
         ("{from: All}", "set.test", ""), ("{from: Selector, selector: {matchLabels: {team: other}}}", "set.test", ""),
         ("{}", "set.test", "NotAllowed"), ("{from: Same}", "set.test", "NotAllowed"),

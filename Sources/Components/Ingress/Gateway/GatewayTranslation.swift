@@ -218,12 +218,15 @@ struct GatewayTranslation {
     private mutating func mark(_ site: Site, against earlier: inout ListenerConflicts) {
         var ports: Set<String> = []
         for parent in site.parents {
+            // A listener that has lost to an earlier parent is no rival to its siblings.
+            for index in parent.listeners where self.listeners[index].isAccepted {
+                self.listeners[index].conflict = earlier.conflict(of: self.listeners[index])
+            }
             let own = parent.listeners.filter { self.listeners[$0].isAccepted }
             for index in own {
                 let listener = self.listeners[index]
                 let rivals = own.filter { $0 != index }.map { self.listeners[$0] }
-                self.listeners[index].conflict =
-                    earlier.conflict(of: listener) ?? rivals.lazy.compactMap(listener.conflict).first
+                self.listeners[index].conflict = rivals.lazy.compactMap(listener.conflict).first
                 if ports.count < GatewayService.portsMax { ports.insert(listener.portName) }
                 guard !ports.contains(listener.portName) else { continue }
                 let text = "the Gateway has \(ports.count) other ports, which is the limit"
