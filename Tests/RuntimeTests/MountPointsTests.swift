@@ -26,6 +26,11 @@ struct MountPointsTests {
         #expect(try !self.arePlain(paths))
     }
 
+    @Test(arguments: ["/données", "/srv/a\tb"])
+    func pathsBeyondPrintableASCIIAreNot(path: String) throws {
+        #expect(try !self.arePlain([path]))
+    }
+
     @Test(arguments: ["data", "var/run", "etc/hosts"])
     func mountsBehindLinksAreNot(link: String) throws {
         #expect(try !self.arePlain(["/data/a", "/var/run/a"], links: [link: "/srv"]))
