@@ -79,9 +79,9 @@ final class WatchCache: Sendable {
     /// The time for which further changes are gathered after many watchers were woken; nil after a few.
     ///
     /// Each woken watcher costs a task switch and a system call, whether it has one event to send or many. The pause is
-    /// about three times that work, so that a busy resource leaves most of a core to the writers.
+    /// about three times that work, but limited, because it adds to the latency.
     static func pause(afterWaking watchers: Int) -> Duration? {
-        watchers < 64 ? nil : min(.microseconds(60) * watchers, .milliseconds(50))
+        watchers < 64 ? nil : min(.microseconds(60) * watchers, .milliseconds(12))
     }
 
     /// Adds changes to the window and wakes the interested watchers. A progress notification wakes all of them.
