@@ -16,7 +16,7 @@ struct MountPoints {
     /// True if no mount is in a file system of the kernel, in another mount or behind a symbolic link. Blocks.
     func arePlain(_ paths: [String]) -> Bool {
         // Only such paths are sure to mean the same to Swift, C and the kernel.
-        guard paths.allSatisfy({ $0.utf8.allSatisfy((0x20..<0x7f).contains) }) else { return false }
+        guard paths.allSatisfy({ $0.utf8.allSatisfy { $0 >= 0x20 && $0 < 0x7f } }) else { return false }
         var points = Self.podFiles.union(paths).map { $0.split(separator: "/").map(String.init) }
         guard points.joined().count * max(self.layers.count, points.count) <= Self.lookupsMax else { return false }
         guard !Self.areNested(points) else { return false }
