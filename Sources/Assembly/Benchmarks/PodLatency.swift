@@ -46,8 +46,6 @@ struct PodLatency {
     /// Measures the time until all of many concurrently created pods are running.
     func startTogether(count: Int) async throws -> Duration {
         let list: ObjectList<CoreV1.Pod> = try await self.client.list(namespace: self.namespace)
-        let options = WatchOptions(resourceVersion: list.resourceVersion)
-        let events: WatchStream<CoreV1.Pod> = try await self.client.watch(namespace: self.namespace, options)
         let begin = ContinuousClock.now
         async let created: Void = withThrowingTaskGroup(of: Void.self) { group in
             for index in 0..<count {
@@ -56,14 +54,12 @@ struct PodLatency {
             try await group.waitForAll()
         }
         var running: Set<String> = []
-        for try await event in events {
-            guard let pod = try Self.running(event) else { continue }
-            if pod.metadata.name.hasPrefix("together-") { running.insert(pod.metadata.name) }
-            if running.count == count { break }
+        try await self.watch(from: list.resourceVersion) { event in
+            if let name = try Self.running(event)?.metadata.name, name.hasPrefix("together-") { running.insert(name) }
+            return running.count == count
         }
         let duration = ContinuousClock.now - begin
         try await created
-        guard running.count == count else { throw BenchError(message: "the watch ended before all pods ran") }
         return duration
     }
 
@@ -72,16 +68,30 @@ struct PodLatency {
         let list: ObjectList<CoreV1.Pod> = try await self.client.list(namespace: self.namespace)
         var left = list.items.count
         guard left > 0 else { return }
-        let options = WatchOptions(resourceVersion: list.resourceVersion)
-        let events: WatchStream<CoreV1.Pod> = try await self.client.watch(namespace: self.namespace, options)
         for pod in list.items {
             try await self.client.delete(CoreV1.Pod.self, namespace: self.namespace, name: pod.metadata.name)
         }
-        for try await event in events {
+        try await self.watch(from: list.resourceVersion) { event in
             if case .deleted = event { left -= 1 }
-            if left == 0 { return }
+            return left == 0
         }
-        throw BenchError(message: "the watch ended before all pods were gone")
+    }
+
+    /// Follows the namespace's pods. A busy kube-apiserver ends watches that lag, so the watch is resumed.
+    private func watch(from start: String, until isDone: (WatchEvent<CoreV1.Pod>) throws -> Bool) async throws {
+        var version = start
+        for _ in 0..<100 {
+            let options = WatchOptions(resourceVersion: version)
+            let events: WatchStream<CoreV1.Pod> = try await self.client.watch(namespace: self.namespace, options)
+            for try await event in events {
+                switch event {
+                case .added(let pod), .modified(let pod), .deleted(let pod): version = pod.metadata.resourceVersion
+                case .bookmark: break
+                }
+                if try isDone(event) { return }
+            }
+        }
+        throw BenchError(message: "the watch of the pods keeps ending")
     }
 
     /// Returns the event's pod if it is running.
