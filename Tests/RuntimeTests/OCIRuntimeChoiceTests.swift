@@ -24,6 +24,12 @@ struct OCIRuntimeChoiceTests {
         #expect(throws: RuntimeError.self) { try self.choice(installed: []) }
     }
 
+    @Test(arguments: ["nope", "/nope"])
+    func aConfiguredRuntimeThatIsMissingIsNamed(name: String) {
+        let missing = RuntimeConfiguration(ociRuntime: name).missingPrograms()
+        #expect(missing.first?.hasPrefix("the OCI runtime \(name) is not installed") == true)
+    }
+
     @Test func podsOfEarlierVersionsAndRecursiveMountsGetRunc() throws {
         let handlers = RuntimeHandlers(try self.choice(), others: ["other": "/other"])
         var sandbox = SandboxRecord(

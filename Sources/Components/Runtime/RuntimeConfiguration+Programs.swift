@@ -7,6 +7,9 @@ extension RuntimeConfiguration {
         if (try? OCIRuntimeChoice(self)) == nil {
             missing.append("neither runc nor crun is installed (Debian: runc)")
         }
+        if let given = self.ociRuntime, let choice = try? OCIRuntimeChoice(self), !Files.exists(choice.usual) {
+            missing.append("the OCI runtime \(given) is not installed: install it, or change runtime.ociRuntime")
+        }
         if BundledShim() == nil, (try? self.findShim()) == nil {
             missing.append("the shim \(Self.shimName) is missing: it belongs beside martlet, or into /usr/local/bin")
         }

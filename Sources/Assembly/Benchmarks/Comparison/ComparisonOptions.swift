@@ -13,6 +13,9 @@ struct ComparisonOptions: ParsableArguments {
     func validate() throws {
         guard self.rounds > 0 else { throw ValidationError("--rounds must be positive") }
         if let former, access(former, X_OK) != 0 { throw ValidationError("--former \(former) is not an executable") }
+        if let kubernetesPrograms, access(kubernetesPrograms + "/kube-apiserver", X_OK) != 0 {
+            throw ValidationError("--kubernetes-programs \(kubernetesPrograms) has no kube-apiserver")
+        }
     }
 
     /// Returns those of the rows that were asked for. Throws if an unknown one was.
