@@ -30,7 +30,7 @@ struct WatchTranscriptTests {
         _ = try await told("watch unconcerned ns labelSelector=app%3Dother")
         for number in 0..<watchers { _ = try await told("watch w\(number) ns") }
         var counts: [Int] = []
-        for line in ["put ns a", "put ns b", "put ns c", "wait 2ms"] { counts.append(try await told(line)) }
+        for line in ["put ns a", "put ns b", "put ns c", "wait 4ms"] { counts.append(try await told(line)) }
         #expect(counts == (watchers == 63 ? [63, 63, 63, 0] : [64, 0, 0, 128]))
     }
 }
