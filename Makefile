@@ -225,7 +225,7 @@ COMPARISON = $(if $(KUBERNETES),--kubernetes-programs $(KUBERNETES)) $(if $(FORM
 
 bench-api: peers release-bench ## Print this API server's costs and rates, beside those of the programs in KUBERNETES=directory and of the martlet FORMER.
 	.build/release/martlet-bench api $(if $(QUICK),--seconds 0.3 --pods 1000 --large 50 --crowd 1000) \
-	    $(if $(KUBECONFIG),--kubeconfig $(KUBECONFIG)) $(if $(PID),--pid $(PID)) $(COMPARISON)
+	    $(if $(filter command,$(origin KUBECONFIG)),--kubeconfig $(KUBECONFIG)) $(if $(PID),--pid $(PID)) $(COMPARISON)
 
 bench-scheduler: release-bench ## Print the scheduler's rates and costs on NODES hollow nodes, and beside them those of process PID on KUBECONFIG's server.
 	.build/release/martlet-bench scheduler $(if $(NODES),--nodes $(NODES)) \
