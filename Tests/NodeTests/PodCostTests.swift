@@ -78,9 +78,10 @@ import Wire
     }
 
     @Test func crunConfinesAContainerAsRuncDoes() async throws {
-        try await RuntimeFixture.run(handlers: ["noted": "crun"]) { runtime in
+        try await RuntimeFixture.run(handlers: ["noted": "crun-1"]) { runtime in
             try await runtime.importBusybox()
-            try self.noteCalls(runtime)
+            let wrapper = "#!/bin/sh\nexec /usr/bin/crun \"$@\"\n"
+            try Files.write(Array(wrapper.utf8), to: runtime.scratch + "/crun-1", mode: 0o755)
             let id = try await self.start("pod", in: runtime).id
             let script = "cat /proc/self/oom_score_adj; grep -c '/dev/shm .*nosuid,nodev,noexec' /proc/mounts"
             #expect(try await runtime.exec(id, script).output == "987\n1\n")

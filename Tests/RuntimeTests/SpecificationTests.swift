@@ -66,9 +66,9 @@ import Wire
     }
 
     @Test func scoresBelowOnesOwnNeedACapability() {
-        #expect(OOMScore.lowest(status: "Uid:\t0\nCapEff:\t000001ffffffffff\n", own: "0") == nil)
-        #expect(OOMScore.lowest(status: "Uid:\t0\nCapEff:\t000001fffeffffff\n", own: "-5") == -5)
-        #expect(OOMScore.lowest(status: "", own: "") == nil)
+        #expect(OOMScore.lowest(status: "Uid:\t0\nCapEff:\t000001ffffffffff\n", own: 0) == nil)
+        #expect(OOMScore.lowest(status: "Uid:\t0\nCapEff:\t000001fffeffffff\n", own: -5) == -5)
+        #expect(OOMScore.lowest(status: "", own: nil) == nil)
     }
 
     @Test func resourcesMapOnlyWhatIsSet() throws {

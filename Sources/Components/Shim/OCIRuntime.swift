@@ -56,7 +56,7 @@ struct OCIRuntime: Equatable {
             environment: ["PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin", "GOMAXPROCS=2"],
             directory: bundle
         )
-        guard self.program.split(separator: "/").last?.hasPrefix("crun") == true else { return child }
+        guard Crun.matches(self.program) else { return child }
         // crun would make such a mount itself, against CVE-2019-5736, and then start a second time.
         child.sealsProgram = true
         // crun 1.8 gives the standard streams to the container's user, even if they are the host's /dev/null.

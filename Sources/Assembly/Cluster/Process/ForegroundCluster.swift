@@ -27,7 +27,7 @@ struct ForegroundCluster {
     }
 
     private func supervise() throws {
-        OOMProtection.apply(score: ProcessRole.api.oomScore)
+        OOMAdjustment.current = ProcessRole.api.oomScore
         SystemCgroup.join(self.options.systemCgroupName)
         let role = self.options.isWorker ? "worker" : self.options.role == .single ? "cluster" : "control plane"
         self.console.line("Starting a \(role) on \(self.options.nodeName) (\(self.options.nodeAddress))")

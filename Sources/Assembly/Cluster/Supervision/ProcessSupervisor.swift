@@ -121,7 +121,7 @@ final class ProcessSupervisor {
             let recorder = try CrashRecorder()
             let pid = try ForkedProcess.start {
                 CurrentProcess.setName(role.processName)
-                OOMProtection.apply(score: role.oomScore)
+                OOMAdjustment.current = role.oomScore
                 recorder.install(ledger: self.ledger)
                 try main(role)
             }
@@ -216,7 +216,7 @@ final class ProcessSupervisor {
         // Reading the symbol tables takes time and memory, which the restart should not wait for.
         self.attempt("failed to symbolize the crash report") {
             let pid = try ForkedProcess.start {
-                OOMProtection.apply(score: 0)
+                OOMAdjustment.current = 0
                 let text = report.text(describe: CrashReport.symbol)
                 for line in text.split(separator: "\n") { self.logger.error("\(line)") }
                 try self.crashes.save(text, as: report.fileName)
@@ -227,14 +227,5 @@ final class ProcessSupervisor {
 
     private func attempt(_ failure: Logger.Message, _ body: () throws -> Void) {
         do { try body() } catch { self.logger.error(failure, metadata: [LogKey.error: "\(error)"]) }
-    }
-}
-
-/// Influences which process the OOM killer chooses.
-enum OOMProtection {
-    /// Sets the `oom_score_adj` of this process and its future children; containers have their own scores. If the
-    /// kernel refuses, the score stays unchanged, and the OOM killer picks the process that uses the most memory.
-    static func apply(score: Int) {
-        try? Files.write(Array("\(score)".utf8), to: "/proc/self/oom_score_adj")
     }
 }

@@ -130,7 +130,7 @@ struct ContainerFactory: Sendable {
             return try ContainerIO(context: self.context).makeStreams(record)
         }
         let refusal = try await self.tasks.create(id, in: sandbox, ociRuntime: ociRuntime, root: root, streams: streams)
-        if refusal.isEmpty, ociRuntime.hasSuffix("/crun"), !config.linux.securityContext.privileged {
+        if refusal.isEmpty, Crun.matches(ociRuntime), !config.linux.securityContext.privileged {
             try await BlockingWork.run { try HostConsole.deny(to: record.cgroup, in: self.context.host.cgroups) }
         }
         if let filter, compiled == nil, refusal.isEmpty {

@@ -131,7 +131,7 @@ struct ContainerManager: Sendable {
     private func apply(_ resources: CRI.LinuxContainerResources, to record: ContainerRecord) async throws {
         let (old, cgroups) = (record.config.linux.resources, self.context.host.cgroups)
         // runc remembers the limits, and would restore them with its next update.
-        if self.tasks.ociRuntime(of: record.id).hasSuffix("/crun"),
+        if Crun.matches(self.tasks.ociRuntime(of: record.id)),
             let resize = CgroupResize(from: old, to: Self.merged(old, with: resources), isUnified: cgroups.isUnified),
             try await BlockingWork.run(.common, { resize.apply(to: record.cgroup, in: cgroups) })
         {

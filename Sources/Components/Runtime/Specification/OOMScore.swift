@@ -7,18 +7,15 @@ enum OOMScore {
 
     /// The lowest score this process may give; nil when it may give any. Without the capability the kernel refuses
     /// scores below one's own, and the OCI runtime would fail.
-    static func lowest(status: String, own: String) -> Int? {
+    static func lowest(status: String, own: Int?) -> Int? {
         guard let effective = CapabilityNames.mask("CapEff", in: status), effective & (1 << Self.capability) == 0 else {
             return nil
         }
-        return Int(own) ?? 0
+        return own ?? 0
     }
 
     /// Returns the lowest score that this process may set, from its files in `/proc/self`.
     static func lowest() -> Int? {
-        Self.lowest(
-            status: Files.line("/proc/self/status") ?? "",
-            own: Files.line("/proc/self/oom_score_adj") ?? ""
-        )
+        Self.lowest(status: Files.line("/proc/self/status") ?? "", own: OOMAdjustment.current)
     }
 }
